@@ -40,10 +40,11 @@ fn bench_steady_state(name: &str, history: bool, invariants: bool) -> f64 {
     let mut world = new_world(history, invariants);
     world.run_until(10 * SECOND);
     let rate = median(|| {
-        let (steps, start) = (world.kernel().steps, Instant::now());
+        let steps = world.sim().step_count();
+        let start = Instant::now();
         let until = world.now() + 10_000 * SECOND;
         world.run_until(until);
-        (world.kernel().steps - steps) as f64 / start.elapsed().as_secs_f64()
+        (world.sim().step_count() - steps) as f64 / start.elapsed().as_secs_f64()
     });
     println!("{name}: {:>6.2} million events per second", rate / 1e6);
     rate
@@ -62,7 +63,7 @@ fn bench_failover() {
             run_until_elected(&mut world);
             world.inject(Initiator::Script, &Fault::Crash(Target::Leader));
             run_until_elected(&mut world);
-            steps += world.kernel().steps;
+            steps += world.sim().step_count();
             black_box(world.now());
         }
         f64::from(runs) / start.elapsed().as_secs_f64()
@@ -72,7 +73,7 @@ fn bench_failover() {
 }
 
 fn run_until_elected(world: &mut World<Raft>) {
-    while !world.kernel().metrics.has_quorum_leader() {
+    while !world.sim().facts().has_followed_leader() {
         world.step();
     }
 }

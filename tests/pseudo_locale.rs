@@ -142,7 +142,7 @@ fn scan_state(detector: &mut Detector, context: &str, words: &Words, sim: &dyn S
     detector.scan(context, &headline.title);
     detector.scan(context, &headline.details);
     let mut questions = vec![run_question(sim)];
-    questions.extend(sim.kernel().topology.nodes().flat_map(|process| node_questions(words, sim, process)));
+    questions.extend(sim.topology().nodes().flat_map(|process| node_questions(words, sim, process)));
     questions.extend((0..sim.invariants().len()).map(Question::Invariant));
     for question in questions {
         let explanation = explain(words, sim, question);
@@ -152,7 +152,7 @@ fn scan_state(detector: &mut Detector, context: &str, words: &Words, sim: &dyn S
     for status in sim.invariants() {
         detector.scan(context, &words.name("property", status.invariant.id));
     }
-    for process in sim.kernel().topology.all() {
+    for process in sim.topology().all() {
         let inspection = sim.inspect(process);
         for row in &inspection.rows {
             detector.scan(&format!("{context}, row {}", row.id), &words.name("row", row.id));

@@ -12,7 +12,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::QuorumKind;
 use conclave_engine::sim::network::message::Message;
 use conclave_engine::sim::protocol::{Protocol, Timer};
-use conclave_engine::sim::{FieldKind, InvariantChecker, NoteKind, SECOND, Settings, Target};
+use conclave_engine::sim::{FieldKind, InvariantChecker, NoteKind, SECOND, Settings};
 use conclave_render::model::scene::Scene;
 use conclave_render::model::{node_subtitle, stage_message};
 use conclave_text::Words;
@@ -185,7 +185,7 @@ fn leader_node_and_headline_use_the_same_name_for_the_term() {
     for algorithm in Algorithm::all() {
         let mut sim = Scenario::new(algorithm).open_with_history(1_000).expect("valid scenario");
         sim.run_until(20 * SECOND);
-        let leader = sim.kernel().resolve(Target::Leader).expect("a leader");
+        let leader = sim.leader().expect("a leader");
         let scene = Scene::from_sim(sim.as_ref());
         let node = scene.nodes.iter().find(|node| node.process == Some(leader)).expect("the leader is drawn");
         let (label, title) =

@@ -41,7 +41,7 @@ pub struct RuntimeFailure {
 pub fn last_call(sim: &dyn Simulation, node: Option<ProcessId>) -> Option<CallTrace> {
     let world = (sim as &dyn Any).downcast_ref::<World<CustomNode>>()?;
     let latest = || sim.history().events().rev().find(|event| calls_handler(sim, event)).map(|event| event.process);
-    let node = node.or_else(latest).filter(|&node| node.is_node() && sim.kernel().topology.contains(node))?;
+    let node = node.or_else(latest).filter(|&node| node.is_node() && sim.topology().contains(node))?;
     let process = world.process(node)?;
     let (call, script) = (process.last_call.as_ref()?, Script::find(process.script_code?)?);
     let (subject, sender) = match call.trigger {

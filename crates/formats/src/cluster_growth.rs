@@ -42,18 +42,19 @@ pub enum GrowthError {
 /// # Errors
 /// Fails if the cluster has its maximum size, or if there is no leader that accepts the membership change.
 pub fn grow_cluster(player: &Player) -> Result<ClusterGrowth, GrowthError> {
-    let (scenario, kernel) = (&player.recording().scenario, player.sim().kernel());
+    let scenario = &player.recording().scenario;
+    let sim = player.sim();
     let algorithm = scenario.algorithm;
     let next_size = if scenario.nodes < MAX_SIZE { Ok(scenario.nodes + 1) } else { Err(GrowthError::TooLarge) };
     if !algorithm.supports_membership_changes() {
         let setup = Setup { scenario: scenario.clone(), builtin: None }.with_nodes(next_size?);
         return Ok(ClusterGrowth::Restart(Box::new(setup)));
     }
-    kernel.resolve(Target::Leader).ok_or(GrowthError::NoLeader)?;
+    sim.leader().ok_or(GrowthError::NoLeader)?;
     let add = |node| Fault::ChangeMember(MembershipChange::Add, Target::Process(node), Target::Leader);
     // In protocols that cannot remove a node entirely, every spare node is a learner.
-    let members = if algorithm.supports_removal() { kernel.members.all_nodes() } else { kernel.members.voters };
-    if let Some(spare) = kernel.topology.nodes().find(|&node| !members.contains(node)) {
+    let members = if algorithm.supports_removal() { sim.members().all_nodes() } else { sim.members().voters };
+    if let Some(spare) = sim.topology().nodes().find(|&node| !members.contains(node)) {
         return Ok(ClusterGrowth::Join(add(spare)));
     }
     let size = next_size?;

@@ -34,7 +34,7 @@ pub fn default_time(recording: &Recording) -> Result<Micros, ReplayError> {
     let mut sim = recording.scenario.open().map_err(ReplayError::InvalidScenario)?;
     let mut scheduler = Scheduler::new(recording);
     headless::run(sim.as_mut(), &mut scheduler, &recording.actions, LEADER_SEARCH_LIMIT, |sim| {
-        at = sim.kernel().metrics.tenures.first().map(|tenure| tenure.from);
+        at = sim.facts().tenures().first().map(|tenure| tenure.from);
         at.is_none()
     });
     Ok(at.map_or(LEADER_SEARCH_LIMIT, |at| at + DELAY_AFTER_FIRST_LEADER))
@@ -60,5 +60,5 @@ pub fn player_at(recording: &Recording, at: Micros) -> Result<Player, ReplayErro
 
 /// Names the limit that stopped a replay in the state `sim`.
 pub fn limit_error(sim: &dyn Simulation) -> ReplayError {
-    if is_overloaded(sim.kernel()) { ReplayError::Overloaded } else { ReplayError::TooFar }
+    if is_overloaded(sim) { ReplayError::Overloaded } else { ReplayError::TooFar }
 }

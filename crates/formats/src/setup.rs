@@ -87,10 +87,9 @@ impl Setup {
     pub fn first_election_time(&self) -> Micros {
         let Ok(mut sim) = self.scenario.open() else { return ELECTION_WAIT_LIMIT };
         sim.set_invariant_checks(false);
-        let keep_running =
-            |sim: &dyn Simulation| sim.kernel().metrics.tenures.is_empty() && sim.kernel().steps < MAX_STEPS;
+        let keep_running = |sim: &dyn Simulation| !sim.facts().has_had_leader() && sim.step_count() < MAX_STEPS;
         run(sim.as_mut(), &mut Scheduler::new(&self.recording()), &[], ELECTION_WAIT_LIMIT, keep_running);
-        if sim.kernel().metrics.tenures.is_empty() { ELECTION_WAIT_LIMIT } else { sim.now() }
+        if sim.facts().has_had_leader() { sim.now() } else { ELECTION_WAIT_LIMIT }
     }
 
     /// The simulated time that the default playback speed must suit, which is usually that of the first election.

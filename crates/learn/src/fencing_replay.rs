@@ -1,6 +1,5 @@
 //! Replays a run with different fencing, starting shortly before the first stale write.
 
-use crate::stale_write::is_about_to_write;
 use conclave_engine::playback::headless::run;
 use conclave_engine::playback::{Recording, Scheduler, UserAction, step_budget, to_sim_time};
 use conclave_engine::scenarios::Scenario;
@@ -118,8 +117,8 @@ fn play_until(
     until: Micros,
     is_reached: &dyn Fn(&WriteStats) -> bool,
 ) -> Option<Box<dyn Simulation>> {
-    let sim = play(recording, &recording.actions, until, &mut |sim| !is_reached(&sim.kernel().store.stats))?;
-    is_reached(&sim.kernel().store.stats).then_some(sim)
+    let sim = play(recording, &recording.actions, until, &mut |sim| !is_reached(&sim.store().stats))?;
+    is_reached(&sim.store().stats).then_some(sim)
 }
 
 fn play(
@@ -129,18 +128,17 @@ fn play(
     should_continue: &mut dyn FnMut(&dyn Simulation) -> bool,
 ) -> Option<Box<dyn Simulation>> {
     let (mut sim, budget) = (recording.scenario.open().ok()?, step_budget(recording));
-    let within_budget = |sim: &dyn Simulation| should_continue(sim) && sim.kernel().steps < budget;
+    let within_budget = |sim: &dyn Simulation| should_continue(sim) && sim.step_count() < budget;
     run(sim.as_mut(), &mut Scheduler::new(recording), actions, until, within_budget);
     Some(sim)
 }
 
 /// When to start playing toward the write that `sim` has just handled. Skips the election that came before it.
 fn start_time(sim: &dyn Simulation, speed: (u32, u32)) -> Micros {
-    let kernel = sim.kernel();
-    let writer = kernel.store.ledger.back().map(|row| row.writer);
-    let latency = writer.map_or(0, |writer| kernel.network.latency(writer, ProcessId::Store).1);
-    let before_sending = kernel.now.saturating_sub(latency + MILLISECOND);
-    let elected = kernel.metrics.tenures.last().map_or(0, |tenure| tenure.from);
+    let writer = sim.store().ledger.back().map(|row| row.writer);
+    let latency = writer.map_or(0, |writer| sim.network().latency(writer, ProcessId::Store).1);
+    let before_sending = sim.now().saturating_sub(latency + MILLISECOND);
+    let elected = sim.facts().tenures().last().map_or(0, |tenure| tenure.from);
     elected.clamp(before_sending.saturating_sub(to_sim_time(LEAD_IN, speed)), before_sending)
 }
 
@@ -157,9 +155,9 @@ fn delay_pause(original: &Recording, replay: &Recording, write_at: Micros) -> Op
     };
     let ((original_index, node), (index, _)) = (last_pause(original)?, last_pause(replay)?);
     let at = replay.actions[index].at;
-    let stage = |sim: &dyn Simulation| sim.kernel().workers[sim.kernel().topology.slot(node)].stage;
+    let stage = |sim: &dyn Simulation| sim.node(node).work().stage();
     let before = play(original, &original.actions[..original_index], at, &mut |_| true)?;
-    let held_write = is_about_to_write(before.as_ref(), node).then(|| stage(before.as_ref()))?;
+    let held_write = before.node(node).work().is_about_to_write().then(|| stage(before.as_ref()))?;
     let after = play(replay, &replay.actions[..index], at + SEARCH_MARGIN, &mut |sim| stage(sim) != held_write)?;
     if stage(after.as_ref()) != held_write {
         return None;
@@ -179,5 +177,5 @@ fn delay_actions(actions: &mut [UserAction], delay: Micros) {
 
 /// Whether the latest write is for a seat, job or offset that another leader has already written.
 fn has_repeated_work(sim: &dyn Simulation) -> bool {
-    sim.kernel().store.ledger.back().is_some_and(|write| repeated_write(sim.kernel(), write).is_some())
+    sim.store().ledger.back().is_some_and(|write| repeated_write(sim, write).is_some())
 }

@@ -83,7 +83,7 @@ fn run_election(
 ) -> Result<Box<dyn Simulation>, ReplayError> {
     let run = Recording { scenario: Scenario { seed, ..run.scenario.clone() }, actions: run.actions.clone() };
     let mut sim = run.scenario.open_with_history(DEFAULT_CAPACITY).map_err(ReplayError::InvalidScenario)?;
-    let is_open = |sim: &dyn Simulation| sim.kernel().metrics.tenures.is_empty() && sim.kernel().steps < MAX_STEPS;
+    let is_open = |sim: &dyn Simulation| !sim.facts().has_had_leader() && sim.step_count() < MAX_STEPS;
     if is_open(sim.as_ref()) {
         headless::run(sim.as_mut(), &mut Scheduler::new(&run), &run.actions, MAX_TIME, |sim| {
             observe(sim);
@@ -106,13 +106,13 @@ struct Tally {
 
 /// Adds the tally of each candidate whose count has changed, and the winning tally of a new leader.
 fn record_tallies(sim: &dyn Simulation, tallies: &mut Vec<Tally>) {
-    let (kernel, step) = (sim.kernel(), sim.kernel().step_event());
-    for node in kernel.topology.nodes() {
+    let step = sim.last_step().first_event;
+    for node in sim.topology().nodes() {
         let last = tallies.iter().rfind(|tally| tally.node == node).copied();
         // Zab collects acknowledgments instead of requesting votes, and only its inspection counts those.
-        let candidacy = sim.facts().candidacies.latest_of(node).filter(|one| one.asks_for.is_some());
+        let candidacy = sim.facts().candidacies().latest_of(node).filter(|one| one.asks_for.is_some());
         let votes = candidacy.map(|one| one.votes.len());
-        let current = match kernel.role_states[kernel.topology.slot(node)].role {
+        let current = match sim.node(node).role() {
             Role::Follower => None,
             Role::Leader => {
                 last.map(|last| Tally { step, count: votes.unwrap_or(last.needed.max(last.count)), ..last })
@@ -128,7 +128,7 @@ fn record_tallies(sim: &dyn Simulation, tallies: &mut Vec<Tally>) {
 }
 
 fn first_win(sim: &dyn Simulation) -> Option<(Winner, Micros)> {
-    sim.facts().elections.all().find_map(|election| election.winner.zip(election.decided_at))
+    sim.facts().elections().all().find_map(|election| election.winner.zip(election.decided_at))
 }
 
 fn outcome(sim: &dyn Simulation) -> Option<(ProcessId, Micros)> {

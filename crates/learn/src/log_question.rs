@@ -66,12 +66,12 @@ impl LogQuestion {
             .open()
             .ok()
             .filter(|_| scenario.algorithm.compares_logs() && scenario.disabled_rule_mask() == 0)?;
-        let (kernel, names) = (sim.kernel(), Names::from_sim(sim.as_ref()));
+        let names = Names::from_sim(sim.as_ref());
         let node_log = |node: ProcessId| {
             let entries = sim.inspect(node).replica.into_iter().flat_map(|replica| replica.entries);
-            let absence = match kernel.statuses[kernel.topology.slot(node)] {
+            let absence = match sim.node(node).status() {
                 Status::Down => Some(t!("log-question-crashed")),
-                _ => (!kernel.members.voters.contains(node)).then(|| t!("log-question-not-a-voter")),
+                _ => (!sim.members().voters.contains(node)).then(|| t!("log-question-not-a-voter")),
             };
             NodeLog {
                 name: names.of(node),
@@ -79,11 +79,12 @@ impl LogQuestion {
                 absence,
             }
         };
-        let nodes: Vec<NodeLog> = kernel.topology.nodes().map(node_log).collect();
+        let nodes: Vec<NodeLog> = sim.topology().nodes().map(node_log).collect();
         if nodes.iter().all(|node| node.terms.is_empty()) {
             return None;
         }
-        let (total, quorum) = (kernel.members.voters.len(), kernel.members.quorum());
+        let total = sim.members().voters.len();
+        let quorum = sim.members().quorum();
         let voters = || nodes.iter().filter(|node| node.absence.is_none());
         let candidate = |node: &NodeLog| {
             let votes = voters().filter(|voter| voter.end() <= node.end()).count();

@@ -6,7 +6,6 @@ use conclave_engine::sim::{
     DISABLED_RULES_KEY, Field, NetworkConfig, ProcessId, Settings, Simulation, Value, field_by_id,
 };
 use conclave_formats::timeout_field;
-use conclave_render::model::scene::all_processes;
 use conclave_render::picture::{CustomTiming, Delay};
 use conclave_text::{Names, Words, format_exact_range, format_list, format_setting, t};
 
@@ -27,12 +26,12 @@ fn is_nonzero_time(value: Value) -> bool {
 }
 
 fn node_values(sim: &dyn Simulation, field: &Field) -> Vec<Value> {
-    sim.kernel().topology.nodes().map(|node| sim.setting(node, field.key)).collect()
+    sim.topology().nodes().map(|node| sim.setting(node, field.key)).collect()
 }
 
 /// The network settings other than the delay that affect this run.
 fn network_settings(sim: &dyn Simulation) -> impl Iterator<Item = (&'static Field, Value)> {
-    let config = sim.kernel().network.config;
+    let config = sim.network().config;
     NetworkConfig::FIELDS.iter().map(move |field| (field, config.value(field.key))).filter(move |&(field, value)| {
         match field.id {
             "latency" => false,
@@ -59,11 +58,10 @@ pub(crate) fn random_settings(words: &Words, sim: &dyn Simulation) -> Vec<String
 
 /// The delay of each directed link between the nodes and servers.
 fn link_delays(sim: &dyn Simulation) -> Vec<(ProcessId, ProcessId, Delay)> {
-    let kernel = sim.kernel();
     let mut links = Vec::new();
-    for from in all_processes(sim) {
-        let others = all_processes(sim).filter(|&to| to != from);
-        links.extend(others.map(|to| (from, to, kernel.network.latency(from, to))));
+    for from in sim.topology().processes() {
+        let others = sim.topology().processes().filter(|&to| to != from);
+        links.extend(others.map(|to| (from, to, sim.network().latency(from, to))));
     }
     links
 }
@@ -71,7 +69,7 @@ fn link_delays(sim: &dyn Simulation) -> Vec<(ProcessId, ProcessId, Delay)> {
 impl Figure {
     /// Adds every timeout, interval and delay of the run in `sim`.
     pub(crate) fn add_timing(&mut self, words: &Words, sim: &dyn Simulation) {
-        let (kernel, names) = (sim.kernel(), Names::from_sim(sim));
+        let names = Names::from_sim(sim);
         let fact = |field: &Field, value| {
             t!(
                 "predict-fact-value",
@@ -92,12 +90,12 @@ impl Figure {
             }
         }
         self.facts.extend(network_settings(sim).map(|(field, value)| fact(field, value)));
-        for node in kernel.topology.nodes() {
-            let latency = kernel.runtimes[kernel.topology.slot(node)].disk.latency;
+        for node in sim.topology().nodes() {
+            let latency = sim.node(node).disk().config.latency;
             let fact = |range| t!("homework-fact-disk", node = names.of(node), time = format_exact_range(range));
             self.facts.extend(latency.map(fact));
         }
-        for region in &kernel.labels.regions {
+        for region in &sim.labels().regions {
             let nodes: Vec<String> = region.nodes.nodes().map(|node| names.of(node)).collect();
             self.facts.push(t!("predict-fact-value", name = region.name, value = format_list(&nodes)));
         }
@@ -107,7 +105,8 @@ impl Figure {
 
 /// One row for each distinct delay, with the links that have it. `None` if there is no link.
 fn delay_table(sim: &dyn Simulation, names: &Names) -> Option<NodeTable> {
-    let (regions, all) = (&sim.kernel().labels.regions, link_delays(sim));
+    let regions = &sim.labels().regions;
+    let all = link_delays(sim);
     let timing = CustomTiming::from_sim(sim);
     let region_of = |process| regions.iter().find(|region| region.nodes.contains(process));
     let mut groups: Vec<(Delay, Vec<String>)> = Vec::new();

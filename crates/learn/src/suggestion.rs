@@ -2,10 +2,7 @@
 
 use crate::stale_write::holds_stale_write;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{
-    Fault, FencingMode, Flight, FlightState, Job, ProcessId, ResumeOrder, Simulation, Status, Target, WorkerStage,
-    WriteOutcome,
-};
+use conclave_engine::sim::{Fault, Flight, ProcessId, ResumeOrder, Simulation, Target, WorkerStage, WriteOutcome};
 use conclave_text::headline::{is_isolated_candidate, reachable_voters};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,24 +50,22 @@ pub const PAUSE_ONLY_HINT: &str = "algorithm.only_a_pause";
 
 pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
     let uses_quorum = sim.requires_majority();
-    let kernel = sim.kernel();
-    let nodes = || kernel.topology.nodes();
-    let voters = kernel.members.voters;
-    let is_up = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Up;
+    let nodes = || sim.topology().nodes();
+    let voters = sim.members().voters;
+    let is_up = |node: &ProcessId| sim.node(*node).is_up();
     let voters_up = nodes().filter(|node| is_up(node) && voters.contains(*node)).count();
-    let needs_connectivity = uses_quorum || kernel.topology.servers > 0;
-    let is_candidate = |node: ProcessId| kernel.role_states[kernel.topology.slot(node)].role == Role::Candidate;
-    let has_cut_link = kernel.network.cut_count > 0;
-    let leader = kernel.resolve(Target::Leader);
-    let was_tried =
-        |predicate: fn(&Fault) -> bool| kernel.history.actions.iter().any(|action| predicate(&action.fault));
-    let has_workload = kernel.workload.job != Job::None;
-    let is_recovering = kernel.history.actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
+    let needs_connectivity = uses_quorum || sim.has_service();
+    let is_candidate = |node: ProcessId| sim.node(node).role() == Role::Candidate;
+    let has_cut_link = sim.network().cut_count > 0;
+    let leader = sim.leader();
+    let was_tried = |predicate: fn(&Fault) -> bool| sim.history().actions.iter().any(|action| predicate(&action.fault));
+    let has_workload = sim.has_workload();
+    let is_recovering = sim.history().actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
         && voters_up < voters.len()
         && !leader.as_ref().is_some_and(is_up);
-    let regions = &kernel.labels.regions;
+    let regions = &sim.labels().regions;
     let has_lost_service =
-        kernel.service_quorum().is_some_and(|quorum| !quorum.has_majority()) && crashed_service_region(sim).is_some();
+        sim.service_quorum().is_some_and(|quorum| !quorum.has_majority()) && crashed_service_region(sim).is_some();
     match leader {
         _ if has_lost_service && regions.len() == 2 && voters_up > 0 => Suggestion::AddTiebreaker,
         _ if has_lost_service => Suggestion::RestartRegion,
@@ -84,20 +79,18 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
             if nodes().any(is_proposing) { Suggestion::Watch } else { Suggestion::Duel }
         }
         // Nothing in this run can undo the damage, not even turning fencing on.
-        _ if kernel.store.stats.corrupted > 0 => Suggestion::EnableFencing,
+        _ if sim.store().stats.corrupted > 0 => Suggestion::EnableFencing,
         // A service may have to wait for a particular node, such as Kafka's last in-sync replica.
-        _ if kernel.topology.servers > 0 && is_recovering => Suggestion::Restart,
+        _ if sim.has_service() && is_recovering => Suggestion::Restart,
         _ if nodes().any(|node| is_up(&node) && is_candidate(node) && !is_isolated_candidate(sim, node)) => {
             Suggestion::Watch
         }
         Some(_) if has_workload && let Some(next) = suggest_for_store(sim) => next,
         // Suggest healing only after the nodes that lost their leader have elected a new one.
-        Some(leader) if has_cut_link => {
-            match kernel.metrics.has_multiple_leaders() || !is_losing_leadership(sim, leader) {
-                true => Suggestion::Heal,
-                false => Suggestion::Watch,
-            }
-        }
+        Some(leader) if has_cut_link => match sim.facts().has_rival_claims() || !is_losing_leadership(sim, leader) {
+            true => Suggestion::Heal,
+            false => Suggestion::Watch,
+        },
         None => Suggestion::Watch,
         Some(_) if !has_workload && !was_tried(|fault| matches!(fault, Fault::Crash(_))) => Suggestion::Crash,
         Some(_) if !has_workload && !was_partitioned(sim) => Suggestion::Partition,
@@ -109,53 +102,36 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
 
 /// The first region that is down and contains a member of the coordination service.
 pub fn crashed_service_region(sim: &dyn Simulation) -> Option<Target> {
-    let kernel = sim.kernel();
-    let mut regions = kernel.labels.regions.iter();
-    let region = regions.find(|region| region.servers().next().is_some() && kernel.is_region_down(region))?;
+    let mut regions = sim.labels().regions.iter();
+    let region = regions.find(|region| region.servers().next().is_some() && sim.region(region).is_down)?;
     Some(Target::Region(region.nodes))
 }
 
 /// Whether the node can reach the coordination service or, if there is none, a quorum of voters.
 fn is_connected(sim: &dyn Simulation, node: ProcessId) -> bool {
-    let kernel = sim.kernel();
-    let nodes = usize::from(kernel.topology.nodes);
-    let mut servers = (nodes..kernel.topology.process_count()).map(|slot| kernel.topology.process_at(slot)).peekable();
-    match servers.peek() {
-        Some(_) => servers.any(|server| !kernel.network.is_cut(node, server) && !kernel.network.is_cut(server, node)),
-        None => 2 * reachable_voters(sim, node) > kernel.members.voters.len(),
+    if sim.has_service() {
+        sim.topology().servers().any(|server| sim.network().is_linked(node, server))
+    } else {
+        reachable_voters(sim, node) >= sim.members().quorum()
     }
 }
 
 /// Whether cut links will make other nodes replace `leader`. Followers that still hear it start no election.
 fn is_losing_leadership(sim: &dyn Simulation, leader: ProcessId) -> bool {
-    let kernel = sim.kernel();
-    let misses_leader =
-        |node| kernel.statuses[kernel.topology.slot(node)] == Status::Up && kernel.network.is_cut(leader, node);
-    if kernel.topology.servers > 0 {
+    let misses_leader = |node| sim.node(node).is_up() && sim.network().is_cut(leader, node);
+    if sim.has_service() {
         return !is_connected(sim, leader);
     }
     // Without quorums, even a minority elects its own leader.
     let can_be_replaced = !is_connected(sim, leader) || !sim.requires_majority() && is_partitioned(sim);
-    can_be_replaced && kernel.topology.nodes().any(misses_leader)
-}
-
-/// The earliest of several nodes that act as leader. Unlike `Target::OldLeader`, this doesn't depend on terms.
-pub fn replaced_leader(sim: &dyn Simulation) -> Option<ProcessId> {
-    let mut leaders = sim.kernel().metrics.tenures.iter().filter(|tenure| tenure.until.is_none());
-    leaders.next_back()?;
-    leaders.next().map(|tenure| tenure.process)
+    can_be_replaced && sim.topology().nodes().any(misses_leader)
 }
 
 /// Whether a former leader still has a write in progress.
 fn has_pending_stale_write(sim: &dyn Simulation, leader: ProcessId) -> bool {
-    let kernel = sim.kernel();
-    let mut others = kernel.topology.nodes().filter(|&node| node != leader);
-    let is_stale_write = |flight: &Flight| {
-        let message = &flight.message;
-        flight.state == FlightState::InFlight && message.to == ProcessId::Store && message.from != leader
-    };
-    others.any(|node| matches!(kernel.workers[kernel.topology.slot(node)].stage, WorkerStage::Processing { .. }))
-        || kernel.flights.iter().any(is_stale_write)
+    let is_stale_write = |flight: &Flight| flight.message.to == ProcessId::Store && flight.message.from != leader;
+    sim.nodes().any(|node| node.id() != leader && node.work().task().is_some())
+        || sim.messages_in_flight().any(is_stale_write)
 }
 
 /// Guides the fencing demonstration: a stale leader corrupts the store, then fencing rejects its writes. `None` once
@@ -164,39 +140,33 @@ fn has_pending_stale_write(sim: &dyn Simulation, leader: ProcessId) -> bool {
 /// The fault is always a pause. A leader that is only cut off keeps writing, so fencing rejects it before its successor
 /// has sold anything.
 fn suggest_for_store(sim: &dyn Simulation) -> Option<Suggestion> {
-    let kernel = sim.kernel();
-    let store = &kernel.store;
-    let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
-    let (fencing, stats) = (store.config.fencing, store.stats);
-    if has_tokens && fencing != FencingMode::Off && stats.rejected > 0 {
+    let store = sim.store();
+    if sim.is_store_fenced() && store.stats.rejected > 0 {
         return None;
     }
-    let is_paused = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Paused;
+    let is_paused = |process: ProcessId| sim.node(process).is_paused();
     let can_write = |process: ProcessId| {
-        let is_working =
-            !matches!(kernel.workers[kernel.topology.slot(process)].stage, WorkerStage::Idle | WorkerStage::Fenced);
-        is_working && !kernel.network.is_cut(process, ProcessId::Store)
+        let is_working = !matches!(sim.node(process).work().stage(), WorkerStage::Idle | WorkerStage::Fenced);
+        is_working && !sim.network().is_cut(process, ProcessId::Store)
     };
-    let tenures = &kernel.metrics.tenures;
-    let leader = tenures.iter().rfind(|tenure| tenure.until.is_none())?.process;
+    let tenures = sim.facts().tenures();
+    let leader = sim.facts().open_tenures().next_back()?.process;
     // A resumed Bully leader takes over again without a new tenure.
     let changed_at = tenures.iter().map(|tenure| tenure.until.unwrap_or(tenure.from)).max()?;
     let mut recent_rows = store.ledger.iter().rev().take_while(|row| row.at >= changed_at);
     let has_written = recent_rows.any(|row| row.writer == leader && row.outcome == WriteOutcome::Accepted);
-    match replaced_leader(sim) {
-        _ if kernel.network.is_cut(leader, ProcessId::Store) || kernel.network.is_cut(ProcessId::Store, leader) => {
-            Some(Suggestion::Heal)
-        }
+    match sim.facts().earliest_rival() {
+        _ if !sim.network().is_linked(leader, ProcessId::Store) => Some(Suggestion::Heal),
         // Wait for the new leader's first write. Until then, the old leader's write would not be stale.
         Some(old) if is_paused(old) && !has_written => Some(Suggestion::Watch),
         Some(old) if is_paused(old) && holds_stale_write(sim, old) => Some(Suggestion::Resume),
         Some(old) if is_paused(old) => Some(Suggestion::ResumeAndRetry),
         // The old leader cannot reach the store or never started working, so it will not write.
-        Some(old) if kernel.network.is_cut(leader, old) && !can_write(old) => Some(Suggestion::Heal),
+        Some(old) if sim.network().is_cut(leader, old) && !can_write(old) => Some(Suggestion::Heal),
         Some(_) => Some(Suggestion::Watch),
         None if is_paused(leader) || is_losing_leadership(sim, leader) => Some(Suggestion::Watch),
         None if !has_written || has_pending_stale_write(sim, leader) => Some(Suggestion::Watch),
-        None if kernel.network.cut_count > 0 => Some(Suggestion::Heal),
+        None if sim.network().cut_count > 0 => Some(Suggestion::Heal),
         None => Some(Suggestion::Pause),
     }
 }
@@ -209,8 +179,9 @@ fn was_partitioned(sim: &dyn Simulation) -> bool {
 
 /// Whether the cut links divide the cluster into groups with no link between them.
 pub fn is_partitioned(sim: &dyn Simulation) -> bool {
-    let (topology, network) = (sim.kernel().topology, &sim.kernel().network);
-    let mut unreached: Vec<ProcessId> = (0..topology.process_count()).map(|slot| topology.process_at(slot)).collect();
+    let topology = sim.topology();
+    let network = sim.network();
+    let mut unreached: Vec<ProcessId> = topology.processes().collect();
     let mut reached = Vec::from_iter(unreached.pop());
     while let Some(from) = reached.pop() {
         reached.extend(unreached.extract_if(.., |&mut to| !network.is_cut(from, to) || !network.is_cut(to, from)));

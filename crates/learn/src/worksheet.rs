@@ -159,7 +159,7 @@ fn task(
     let link = ShareLink::from_player(&player, None);
     let elected = match nodes_with_role(player.sim(), Role::Candidate).collect::<Vec<_>>()[..] {
         [candidate] => Some(candidate),
-        _ => player.sim().kernel().metrics.tenures.last().map(|tenure| tenure.process),
+        _ => player.sim().facts().last_elected(),
     };
     Ok(PredictionTask {
         recording: generated.recording,

@@ -72,7 +72,7 @@ pub(crate) fn try_replay_span(
         if sim.now() < span.from {
             earlier_events = sim.event_count();
         }
-        can_continue = steps <= step_limit && !is_overloaded(sim.kernel());
+        can_continue = steps <= step_limit && !is_overloaded(sim);
         can_continue
     });
     if !can_continue {

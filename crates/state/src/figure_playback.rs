@@ -166,7 +166,7 @@ impl FigureState {
                 _ if is_recovery => {
                     sim.history().actions.iter().rfind(|action| !action.fault.is_client_request())?.target
                 }
-                _ => sim.kernel().resolve(target),
+                _ => sim.resolve(target),
             })
         };
         button.actions.iter().flat_map(subjects).collect()

@@ -71,21 +71,18 @@ fn partition(mut groups: Vec<Vec<ProcessId>>) -> Fault {
 
 /// Heals the links between two sides. If those are the network's only faults, that is a single Heal.
 fn merge(sim: &dyn Simulation, one: &[ProcessId], other: &[ProcessId]) -> Vec<Vec<Fault>> {
-    let (kernel, links) = (sim.kernel(), links_to_heal(sim, one, other));
-    let all: Vec<ProcessId> = kernel.topology.all().collect();
-    let has_other_cuts = pairs(&all, &all).any(|(a, b)| kernel.network.is_cut(a, b) && !links.contains(&(a, b)));
+    let links = links_to_heal(sim, one, other);
+    let all: Vec<ProcessId> = sim.topology().all().collect();
+    let has_other_cuts = pairs(&all, &all).any(|(a, b)| sim.network().is_cut(a, b) && !links.contains(&(a, b)));
     let heals = heal_links(sim, &links, &[one, other].concat());
-    if has_other_cuts || !kernel.drop_filters.is_empty() || !kernel.delay_filters.is_empty() {
-        vec![heals]
-    } else {
-        vec![vec![Fault::Heal], heals]
-    }
+    if has_other_cuts || sim.has_message_filters() { vec![heals] } else { vec![vec![Fault::Heal], heals] }
 }
 
 /// The links that join two sides to each other, and to the store if either reaches it. A link that was cut by itself
 /// stays cut, unless such cuts are all that separates the sides.
 fn links_to_heal(sim: &dyn Simulation, one: &[ProcessId], other: &[ProcessId]) -> Vec<Link> {
-    let (network, kept) = (&sim.kernel().network, individual_cuts(sim));
+    let network = sim.network();
+    let kept = individual_cuts(sim);
     let mut links: Vec<Link> = pairs(one, other).chain(pairs(other, one)).collect();
     if links.iter().any(|link| !kept.contains(link)) {
         links.retain(|link| !kept.contains(link));
@@ -135,8 +132,7 @@ fn heal_links(sim: &dyn Simulation, links: &[Link], side: &[ProcessId]) -> Vec<F
 
 /// Reconnects the regions within `side`, if a service has members in them. Only an action on regions reaches those.
 fn reconnect_service_members(sim: &dyn Simulation, side: &[ProcessId]) -> Vec<Fault> {
-    let kernel = sim.kernel();
-    if kernel.topology.servers != 1 || kernel.service_size() == 0 {
+    if sim.topology().servers != 1 || sim.service_quorum().is_none() {
         return Vec::new();
     }
     let is_within = |region: &&Region| {
@@ -144,13 +140,13 @@ fn reconnect_service_members(sim: &dyn Simulation, side: &[ProcessId]) -> Vec<Fa
         region.nodes.nodes().all(|node| side.contains(&node)) && (has_nodes || side.contains(&ProcessId::Server(1)))
     };
     let regions: Vec<Target> =
-        kernel.labels.regions.iter().filter(is_within).map(|region| Target::Region(region.nodes)).collect();
+        sim.labels().regions.iter().filter(is_within).map(|region| Target::Region(region.nodes)).collect();
     let links = pairs(&regions, &regions).filter(|(from, to)| from < to);
     links.map(|(from, to)| Fault::HealLink { from, to, both: true }).collect()
 }
 
 fn cut_links(sim: &dyn Simulation, one: &[ProcessId], other: &[ProcessId]) -> Vec<Fault> {
-    let network = &sim.kernel().network;
+    let network = sim.network();
     let working = pairs(one, other).filter(|&(a, b)| !network.is_cut(a, b) || !network.is_cut(b, a));
     working.map(|(a, b)| Fault::CutLink { from: Target::Process(a), to: Target::Process(b), both: true }).collect()
 }

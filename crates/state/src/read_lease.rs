@@ -9,6 +9,6 @@ pub(crate) fn backs_read_lease(sim: &dyn Simulation, node: ProcessId) -> bool {
         (FieldKind::Choice(modes), Value::Choice(index)) => modes.get(usize::from(index)) == Some(&"lease"),
         _ => false,
     });
-    let (kernel, timer) = (sim.kernel(), sim.timer_names().iter().position(|&name| name == "heard"));
-    uses_lease && timer.is_some_and(|timer| kernel.timers.state(kernel.topology.slot(node), timer as u8).is_some())
+    let timer = sim.timer_names().iter().position(|&name| name == "heard");
+    uses_lease && timer.is_some_and(|timer| sim.node(node).timer_due_at(timer as u8).is_some())
 }

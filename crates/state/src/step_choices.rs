@@ -6,7 +6,7 @@ use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::network::message::{Purpose, Shape};
 use conclave_engine::sim::protocol::Transport;
 use conclave_engine::sim::{
-    Event, EventKind, Fault, Flight, FlightState, MessageId, ProcessId, ShortText, Simulation, Status, Target,
+    Event, EventKind, Fault, Flight, FlightState, MessageId, ProcessId, ShortText, Simulation, Target,
 };
 use conclave_text::steps::{MessageLabel, has_visible_effect, message_term};
 use conclave_text::{Words, message_kind, t, with_names};
@@ -36,7 +36,7 @@ pub struct MessageChoice {
 
 impl StepChoices {
     pub(crate) fn new(words: &Words, player: &mut Player) -> StepChoices {
-        let topology = player.sim().kernel().topology;
+        let topology = player.sim().topology();
         let nodes = || topology.nodes().filter(|_| topology.servers == 0);
         let timeouts = nodes().map(|node| (node, timeout(player, node))).collect();
         let sim = player.sim();
@@ -52,8 +52,7 @@ impl StepChoices {
 }
 
 fn messages(words: &Words, sim: &dyn Simulation) -> Vec<MessageChoice> {
-    let kernel = sim.kernel();
-    let mut flights: Vec<&Flight> = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free).collect();
+    let mut flights: Vec<&Flight> = sim.undelivered_messages().collect();
     flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
     let notable: Vec<MessageId> =
         flights.iter().filter(|flight| !is_background(sim, flight)).map(|flight| flight.message.id()).collect();
@@ -67,7 +66,7 @@ fn messages(words: &Words, sim: &dyn Simulation) -> Vec<MessageChoice> {
         let obstacle = match flight.state {
             FlightState::Stalled => Some(t!("steps-blocked-cut").into()),
             FlightState::InInbox => Some(with_names(sim, t!("steps-blocked-paused", node = id.to))),
-            _ => (!kernel.can_arrive_next(flight)).then(|| t!("steps-blocked-order").into()),
+            _ => (!sim.can_arrive_next(flight)).then(|| t!("steps-blocked-order").into()),
         };
         MessageChoice {
             id,
@@ -75,7 +74,7 @@ fn messages(words: &Words, sim: &dyn Simulation) -> Vec<MessageChoice> {
             shape: flight.shape,
             term: message_term(sim, &flight.message),
             is_folded: !notable.iter().any(needs_row),
-            is_receiver_down: kernel.statuses[kernel.topology.slot(id.to)] == Status::Down,
+            is_receiver_down: sim.node(id.to).is_down(),
             obstacle,
         }
     };
@@ -102,11 +101,7 @@ fn is_background(sim: &dyn Simulation, flight: &Flight) -> bool {
         let kind = message_kind(sim, message.kind);
         kind.is_some_and(|kind| kind.has_purpose(Purpose::Replication) && !kind.is_routine(&message.values))
     });
-    sim.kernel().is_routine(flight, sim.message_kinds()) && !acknowledges_entries
-}
-
-fn is_up(sim: &dyn Simulation, node: ProcessId) -> bool {
-    sim.kernel().statuses[sim.kernel().topology.slot(node)] == Status::Up
+    sim.is_routine(flight) && !acknowledges_entries
 }
 
 fn timeout(player: &mut Player, node: ProcessId) -> Option<Fault> {
@@ -114,7 +109,7 @@ fn timeout(player: &mut Player, node: ProcessId) -> Option<Fault> {
     let inspection = sim.inspect(node);
     let role = inspection.role_state.role;
     let is_idle_acceptor = !sim.elects_leader() && inspection.timer_progress.is_none();
-    if !is_up(sim, node) || role == Role::Leader || is_idle_acceptor || backs_read_lease(sim, node) {
+    if !sim.node(node).is_up() || role == Role::Leader || is_idle_acceptor || backs_read_lease(sim, node) {
         return None;
     }
     let (forced, expired) = (Fault::TimeoutNow(Target::Process(node)), Fault::Expire(Target::Process(node)));
@@ -138,5 +133,5 @@ fn leads_to(player: &mut Player, fault: &Fault, is_wanted: fn(&dyn Simulation, &
 fn proposal(sim: &dyn Simulation, node: ProcessId) -> Option<Fault> {
     let earlier = sim.history().actions.iter().filter(|action| action.fault.is_write()).count();
     let value = t!("steps-values").split(' ').nth(earlier).map_or_else(|| format!("v{}", earlier + 1), Into::into);
-    Some(Fault::Write(ShortText::new(&value)?, Target::Process(node))).filter(|_| is_up(sim, node))
+    Some(Fault::Write(ShortText::new(&value)?, Target::Process(node))).filter(|_| sim.node(node).is_up())
 }

@@ -45,7 +45,7 @@ impl<P: Protocol> Chaos<P> {
     }
 
     fn inject_random(&mut self) {
-        let topology = self.world.kernel().topology;
+        let topology = self.world.sim().topology();
         let process_count = topology.process_count() as u64;
         let process = topology.process_at(self.rng.between(0, process_count - 1) as usize);
         let target = Target::Process(process);
@@ -58,7 +58,7 @@ impl<P: Protocol> Chaos<P> {
             return self.inject(&fault);
         }
         let resume_order = if self.rng.bernoulli(500_000) { ResumeOrder::InboxFirst } else { ResumeOrder::TimersFirst };
-        let status = self.world.kernel().statuses[topology.slot(process)];
+        let status = self.world.sim().node(process).status();
         let fault = match (status, self.rng.between(0, 10)) {
             (Status::Down, 0..=4) => Fault::Restart(target),
             (Status::Paused, 0..=4) => Fault::Resume(target, resume_order),
@@ -75,7 +75,7 @@ impl<P: Protocol> Chaos<P> {
     }
 
     fn random_cut(&mut self, from: ProcessId) -> Fault {
-        let topology = self.world.kernel().topology;
+        let topology = self.world.sim().topology();
         let other = topology.process_at(self.rng.between(0, topology.process_count() as u64 - 1) as usize);
         let both = self.rng.bernoulli(500_000);
         Fault::CutLink { from: Target::Process(from), to: Target::Process(other), both }
@@ -100,7 +100,7 @@ impl<P: Protocol> Chaos<P> {
 
     /// Heals the network, restarts and resumes every process, resets clock drift, then runs for `duration`.
     pub fn recover(&mut self, duration: Micros) {
-        let topology = self.world.kernel().topology;
+        let topology = self.world.sim().topology();
         self.inject(&Fault::Heal);
         for slot in 0..topology.process_count() {
             let target = Target::Process(topology.process_at(slot));
@@ -115,7 +115,7 @@ impl<P: Protocol> Chaos<P> {
     pub fn report(&self, name: &str) {
         let checks: Vec<String> =
             self.world.invariants().iter().map(|p| format!("{} {}", p.invariant.id, p.checks)).collect();
-        let tenures = self.world.kernel().metrics.tenures.len();
+        let tenures = self.world.sim().facts().tenures().len();
         let seconds = self.world.now() / SECOND;
         println!("{name}: {} events, {seconds} s, {tenures} tenures; {}", self.world.event_count(), checks.join(", "));
     }
@@ -123,6 +123,6 @@ impl<P: Protocol> Chaos<P> {
     #[track_caller]
     pub fn assert_no_violations(&self) {
         let violated = self.world.invariants().iter().find(|status| matches!(status.verdict, Verdict::Violated(_)));
-        assert!(violated.is_none(), "seed {}: {violated:?}", self.world.kernel().seed);
+        assert!(violated.is_none(), "seed {}: {violated:?}", self.world.sim().seed());
     }
 }

@@ -5,7 +5,7 @@ use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::protocol::Protocol;
 use conclave_engine::sim::{
     Event, EventKind, Fault, Initiator, LinkConfig, MILLISECOND, MessageSelector, Micros, ProcessId, Response,
-    ResumeOrder, SECOND, SettingScope, ShortText, Simulation, Status, Target, Value, Verdict, World, WorldConfig,
+    ResumeOrder, SECOND, SettingScope, ShortText, Simulation, Target, Value, Verdict, World, WorldConfig,
 };
 
 /// How long `step_until` waits, in simulated time, before it fails the test.
@@ -48,17 +48,11 @@ impl<P: Protocol> TestCluster<P> {
     }
 
     pub fn role_state(&self, process: ProcessId) -> RoleState {
-        let kernel = self.world.kernel();
-        kernel.role_states[kernel.topology.slot(process)]
+        self.world.sim().node(process).role_state()
     }
 
     pub fn role(&self, process: ProcessId) -> Role {
         self.role_state(process).role
-    }
-
-    pub(crate) fn status(&self, process: ProcessId) -> Status {
-        let kernel = self.world.kernel();
-        kernel.statuses[kernel.topology.slot(process)]
     }
 
     pub fn process(&self, process: ProcessId) -> &P {
@@ -66,12 +60,12 @@ impl<P: Protocol> TestCluster<P> {
     }
 
     pub fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<P> {
-        self.world.kernel().topology.nodes()
+        self.world.sim().topology().nodes()
     }
 
     /// The nodes that are not down and consider themselves leader.
     pub fn leaders(&self) -> Vec<ProcessId> {
-        self.nodes().filter(|&node| self.status(node) != Status::Down && self.role(node) == Role::Leader).collect()
+        self.world.sim().facts().claimed_leaders().nodes().collect()
     }
 
     /// The lowest-numbered node other than `excluded`.
@@ -81,13 +75,13 @@ impl<P: Protocol> TestCluster<P> {
 
     /// The process that `target` currently refers to. Panics if there is none.
     pub fn resolve(&self, target: Target) -> ProcessId {
-        let process = self.world.kernel().resolve(target);
+        let process = self.world.sim().resolve(target);
         process.unwrap_or_else(|| panic!("no process matches {target:?} at {} us", self.now()))
     }
 
     /// How many messages of this kind have been sent.
     pub fn sent_count(&self, kind: &str) -> u64 {
-        self.world.kernel().counts_by_kind[usize::from(self.kind_index(kind))].sent
+        self.world.sim().message_counts(self.kind_index(kind)).sent
     }
 
     pub fn kind_index(&self, id: &str) -> u8 {
@@ -183,7 +177,7 @@ impl<P: Protocol> TestCluster<P> {
     #[track_caller]
     pub fn wait_for_leader(&mut self) -> ProcessId {
         self.step_until("a leader that a majority follows", |cluster| {
-            cluster.world.kernel().metrics.has_quorum_leader()
+            cluster.world.sim().facts().has_followed_leader()
         });
         self.resolve(Target::Leader)
     }

@@ -4,7 +4,10 @@ use conclave_engine::playback::{Recording, Scheduler, headless};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::sim::{DisplayValue, EventKind, Members, Micros, ProcessId, Simulation, Tenure, Value, Verdict};
+use conclave_engine::sim::cluster::term_and_role::RoleState;
+use conclave_engine::sim::{
+    DisplayValue, EventKind, Members, Micros, Node, ProcessId, Simulation, Tenure, Value, Verdict,
+};
 
 pub use crate::cluster::{ms, n};
 
@@ -40,7 +43,7 @@ impl ScenarioRun {
     }
 
     pub fn tenures(&self) -> &[Tenure] {
-        &self.sim.kernel().metrics.tenures
+        self.sim.facts().tenures()
     }
 
     /// The nodes that currently consider themselves leader.
@@ -49,7 +52,7 @@ impl ScenarioRun {
     }
 
     pub fn highest_term(&self) -> u64 {
-        self.sim.kernel().role_states.iter().filter_map(|role_state| role_state.term).max().unwrap().number
+        self.sim.facts().highest_term().unwrap().number
     }
 
     pub fn inspect_value(&self, process: ProcessId, id: &str) -> DisplayValue {
@@ -90,7 +93,7 @@ impl ScenarioRun {
     }
 
     pub fn members(&self) -> Members {
-        self.sim.kernel().members
+        self.sim.members()
     }
 }
 
@@ -106,4 +109,9 @@ pub fn with_setting(mut scenario: Scenario, id: &str, value: Value) -> Scenario 
     let field = scenario.algorithm.fields().iter().find(|field| field.id == id).unwrap();
     scenario.settings.push((field.key, value));
     scenario
+}
+
+/// Each node's role, term and known leader, for comparing two runs.
+pub fn role_states(sim: &dyn Simulation) -> Vec<RoleState> {
+    sim.nodes().map(Node::role_state).collect()
 }

@@ -107,7 +107,7 @@ fn format_link(words: &Words, sim: &dyn Simulation, from: Target, to: Target, bo
 fn format_target(sim: &dyn Simulation, target: Target) -> String {
     match target {
         Target::Process(process) => process.to_string(),
-        Target::Region(nodes) => match sim.kernel().labels.region_with(nodes) {
+        Target::Region(nodes) => match sim.labels().region_with(nodes) {
             Some(region) => region.name.clone(),
             None => format_nodes(&nodes.nodes().collect::<Vec<_>>()),
         },
@@ -122,7 +122,7 @@ fn format_target(sim: &dyn Simulation, target: Target) -> String {
 fn format_groups(sim: &dyn Simulation, groups: &[Vec<Target>]) -> String {
     let region_of = |group: &[Target]| {
         let is_group = |region: &&Region| region.nodes.nodes().map(Target::Process).eq(group.iter().copied());
-        sim.kernel().labels.regions.iter().find(is_group)
+        sim.labels().regions.iter().find(is_group)
     };
     let format_group = |group: &Vec<Target>| match group.as_slice() {
         [] => t!("action-target-others").into(),

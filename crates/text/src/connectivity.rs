@@ -1,15 +1,10 @@
 //! Counts the voters that a node can reach.
 
-use conclave_engine::sim::{NodeSet, ProcessId, Simulation, Status};
+use conclave_engine::sim::{NodeSet, ProcessId, Simulation};
 
 /// The number of running voters connected to `node` in both directions, including itself.
 pub fn reachable_voters(sim: &dyn Simulation, node: ProcessId) -> usize {
-    count_connected(sim, node, sim.kernel().members.voters, [true, true])
-}
-
-/// Whether `node` is running and connected to a quorum, by its own membership.
-pub(crate) fn has_quorum(sim: &dyn Simulation, node: ProcessId) -> bool {
-    sim.is_quorum(node, sim.kernel().connected_nodes(node))
+    count_connected(sim, node, sim.members().voters, [true, true])
 }
 
 /// The number of running `voters`, including `node`, that it can send to (`outbound`), receive from (`inbound`) or both.
@@ -19,10 +14,9 @@ pub(crate) fn count_connected(
     voters: NodeSet,
     [outbound, inbound]: [bool; 2],
 ) -> usize {
-    let kernel = sim.kernel();
-    let is_up = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)] == Status::Up;
+    let is_up = |process: ProcessId| sim.node(process).is_up();
     let is_cut = |other: ProcessId| {
-        outbound && kernel.network.is_cut(node, other) || inbound && kernel.network.is_cut(other, node)
+        outbound && sim.network().is_cut(node, other) || inbound && sim.network().is_cut(other, node)
     };
     voters.nodes().filter(|&other| other == node || is_up(other) && !is_cut(other)).count()
 }
@@ -31,5 +25,5 @@ pub(crate) fn count_connected(
 /// links count: a candidate that can send but not receive still deposes the leader.
 pub fn is_isolated_candidate(sim: &dyn Simulation, node: ProcessId) -> bool {
     let own = sim.members_of(node);
-    sim.kernel().metrics.has_quorum_leader() && count_connected(sim, node, own.voters, [true, false]) < own.quorum()
+    sim.facts().has_followed_leader() && count_connected(sim, node, own.voters, [true, false]) < own.quorum()
 }

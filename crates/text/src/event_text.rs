@@ -104,7 +104,7 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
         EventKind::ClientRequest { is_read: true, value, .. } => request("asked_read", value),
         EventKind::ClientRequest { value, .. } => request("asked_write", value),
         EventKind::ClientResponse { id, response } => {
-            let result = sim.kernel().clients.request(id).and_then(read_value);
+            let result = sim.clients().request(id).and_then(read_value);
             (Topic::Clients, false, describe_response(words, process, response, result))
         }
         EventKind::WriteLost { value, is_leader: true, .. } => request("write_lost.led", value),
@@ -124,8 +124,7 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
 
 /// Whether `process` is currently a leader. Followers' reports only repeat the leader's, so they count as routine.
 fn is_leader(sim: &dyn Simulation, process: ProcessId) -> bool {
-    let kernel = sim.kernel();
-    kernel.role_states[kernel.topology.slot(process)].role == Role::Leader
+    sim.node(process).is_leader()
 }
 
 /// Whether an action on the same process caused the event, in which case the action's line already describes it.
@@ -189,14 +188,13 @@ fn describe_role_change(words: &Words, sim: &dyn Simulation, event: &Event, stat
     };
     let line = step_down_line(words, sim, step_down);
     // The role that a service's client takes next says nothing new.
-    (Topic::Leadership, false, if sim.kernel().topology.servers > 0 { line } else { format!("{line} {text}") })
+    (Topic::Leadership, false, if sim.has_service() { line } else { format!("{line} {text}") })
 }
 
 /// Whether a service's client was the latest leader right up to `event`, as when it renews an expired lease.
 fn was_leading(sim: &dyn Simulation, event: &Event) -> bool {
-    let kernel = sim.kernel();
-    let previous = kernel.metrics.tenures.iter().rfind(|tenure| tenure.from < event.at);
-    kernel.topology.servers > 0
+    let previous = sim.facts().tenures().iter().rfind(|tenure| tenure.from < event.at);
+    sim.has_service()
         && previous
             .is_some_and(|tenure| tenure.process == event.process && tenure.until.is_none_or(|end| end >= event.at))
 }
@@ -284,7 +282,7 @@ fn format_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, ver
         "name" => Some(words.name("message", kind.id)),
         // The field holds a node's number, but the ring's Election message carries that node's ID.
         "candidate" if kind.fields.first() == Some(&key) => {
-            Some(sim.kernel().labels.ids.of_number(message.values[0]).to_string())
+            Some(sim.labels().ids.of_number(message.values[0]).to_string())
         }
         // A Paxos token is a whole ballot: the round and the proposer.
         "token" | "seen" => field(key).map(|number| field("by").map_or(number.clone(), |by| format!("{number}·N{by}"))),

@@ -21,7 +21,8 @@ pub fn with_names(sim: &dyn Simulation, text: impl Into<String>) -> String {
 
 impl Names {
     pub fn from_sim(sim: &dyn Simulation) -> Names {
-        let (labels, topology) = (&sim.kernel().labels, sim.kernel().topology);
+        let labels = sim.labels();
+        let topology = sim.topology();
         let mut names = Names::default();
         for process in topology.all() {
             if let Some(name) = labels.name(process, topology) {

@@ -8,12 +8,12 @@ use conclave_engine::sim::{NodeSet, Region, Replication, Simulation};
 /// Why the cluster can't tolerate losing `region`, or which node would then be the primary. `None` if counting the
 /// nodes says it all.
 pub fn explain_region_loss(sim: &dyn Simulation, region: &Region) -> Option<String> {
-    let (kernel, replication) = (sim.kernel(), sim.replication());
-    let rest = NodeSet::up_to(kernel.topology.nodes) - region.nodes;
+    let replication = sim.replication();
+    let rest = NodeSet::up_to(sim.topology().nodes) - region.nodes;
     Some(match region_loss(sim, region) {
         RegionLoss::NoQuorum => return None,
         RegionLoss::NoService => {
-            t!("region-loss-service", count = region.members.len(), total = kernel.service_size())
+            t!("region-loss-service", count = region.members.len(), total = sim.labels().service_size(sim.topology()))
         }
         RegionLoss::NoFailover => t!("region-loss-failsafe").into(),
         RegionLoss::TooFewReplicas(minimum) => t!("region-loss-min-isr", minimum),
@@ -48,9 +48,9 @@ fn describe_takeover(replication: &Replication<'_>, rest: NodeSet) -> Option<Str
 
 /// Where the service's members are. `None` if the cluster has no regions or no service.
 pub fn describe_service_placement(sim: &dyn Simulation) -> Option<String> {
-    let kernel = sim.kernel();
-    let (regions, total) = (&kernel.labels.regions, usize::from(kernel.service_size()));
-    if regions.is_empty() || kernel.topology.servers == 0 {
+    let regions = &sim.labels().regions;
+    let total = usize::from(sim.labels().service_size(sim.topology()));
+    if regions.is_empty() || !sim.has_service() {
         return None;
     } else if total == 0 {
         return Some(t!("region-service-unplaced").into());

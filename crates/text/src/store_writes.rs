@@ -1,6 +1,6 @@
 //! Classifies writes to the store by outcome.
 
-use conclave_engine::sim::{Action, Initiator, Job, Kernel, LedgerEntry, SECOND, WriteOutcome};
+use conclave_engine::sim::{Action, Initiator, Job, LedgerEntry, SECOND, Simulation, WriteOutcome};
 
 /// The outcome of a write as the store panel displays it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -51,48 +51,47 @@ pub fn display_number(workload: Job, row_number: u64) -> u64 {
 }
 
 /// Another leader's earlier write to the same seat, job or offset as `write`, if the ledger has one.
-pub fn repeated_write<'a>(kernel: &'a Kernel, write: &LedgerEntry) -> Option<&'a LedgerEntry> {
+pub fn repeated_write<'a>(sim: &'a dyn Simulation, write: &LedgerEntry) -> Option<&'a LedgerEntry> {
     let mut applied =
-        kernel.store.ledger.iter().filter(|row| row.at <= write.at && row.outcome != WriteOutcome::Rejected);
+        sim.store().ledger.iter().filter(|row| row.at <= write.at && row.outcome != WriteOutcome::Rejected);
     applied.find(|row| row.number == write.number && row.writer != write.writer).filter(|_| !write.finishes)
 }
 
 /// The last write that corrupted the store, for as long as the headline should report it.
-pub fn recent_corruption(kernel: &Kernel) -> Option<LedgerEntry> {
-    kernel.store.last_corruption.filter(|write| is_recent(kernel, write))
+pub fn recent_corruption(sim: &dyn Simulation) -> Option<LedgerEntry> {
+    sim.store().last_corruption.filter(|write| is_recent(sim, write))
 }
 
 /// The last stale write that fencing rejected, for as long as the headline should report it: like `recent_corruption`,
 /// but only until the newest leader changes.
-pub(crate) fn recent_fenced_write(kernel: &Kernel) -> Option<LedgerEntry> {
-    let write = *kernel.store.ledger.iter().rev().find(|row| row.outcome == WriteOutcome::Rejected)?;
-    let newest = kernel.metrics.tenures.last().filter(|tenure| tenure.until.unwrap_or(tenure.from) <= write.at)?;
+pub(crate) fn recent_fenced_write(sim: &dyn Simulation) -> Option<LedgerEntry> {
+    let write = *sim.store().ledger.iter().rev().find(|row| row.outcome == WriteOutcome::Rejected)?;
+    let newest = sim.facts().tenures().last().filter(|tenure| tenure.until.unwrap_or(tenure.from) <= write.at)?;
     // Faulty fencing also rejects the only leader's writes.
-    let has_rival = write.writer != newest.process
-        || kernel.metrics.has_multiple_leaders()
-        || repeated_write(kernel, &write).is_some();
-    (has_rival && write.token < write.newer_token && is_recent(kernel, &write)).then_some(write)
+    let has_rival =
+        write.writer != newest.process || sim.facts().has_rival_claims() || repeated_write(sim, &write).is_some();
+    (has_rival && write.token < write.newer_token && is_recent(sim, &write)).then_some(write)
 }
 
 /// Whether `write` is still the news. Another action or a change of leadership ends that, and in a run that the user
 /// has changed, so does time. Playback stops at the write in such a run, but a script gives it at least a second.
-fn is_recent(kernel: &Kernel, write: &LedgerEntry) -> bool {
-    let age = kernel.now.saturating_sub(write.at);
-    let has_moved_on = kernel.metrics.tenures.iter().any(|tenure| tenure.until.unwrap_or(tenure.from) > write.at)
-        || actions_since(kernel, write).any(|action| !action.fault.is_client_request());
-    if kernel.history.actions.iter().all(|action| action.initiator != Initiator::User) {
+fn is_recent(sim: &dyn Simulation, write: &LedgerEntry) -> bool {
+    let age = sim.now().saturating_sub(write.at);
+    let has_moved_on = sim.facts().tenures().iter().any(|tenure| tenure.until.unwrap_or(tenure.from) > write.at)
+        || actions_since(sim, write).any(|action| !action.fault.is_client_request());
+    if sim.history().actions.iter().all(|action| action.initiator != Initiator::User) {
         return age <= SECOND || !has_moved_on;
     }
     // Rival leaders fence each other about once a second, which must not make the headline flicker.
-    let max_age = if kernel.metrics.has_multiple_leaders() { 2 * SECOND } else { SECOND / 2 };
-    age <= max_age && !has_moved_on && !has_user_acted_since(kernel, write)
+    let max_age = if sim.facts().has_rival_claims() { 2 * SECOND } else { SECOND / 2 };
+    age <= max_age && !has_moved_on && !has_user_acted_since(sim, write)
 }
 
 /// Whether the user has injected an action at or after the time of `write`.
-pub(crate) fn has_user_acted_since(kernel: &Kernel, write: &LedgerEntry) -> bool {
-    actions_since(kernel, write).any(|action| action.initiator == Initiator::User)
+pub(crate) fn has_user_acted_since(sim: &dyn Simulation, write: &LedgerEntry) -> bool {
+    actions_since(sim, write).any(|action| action.initiator == Initiator::User)
 }
 
-fn actions_since<'a>(kernel: &'a Kernel, write: &'a LedgerEntry) -> impl Iterator<Item = &'a Action> {
-    kernel.history.actions.iter().rev().take_while(|action| action.at >= write.at)
+fn actions_since<'a>(sim: &'a dyn Simulation, write: &'a LedgerEntry) -> impl Iterator<Item = &'a Action> {
+    sim.history().actions.iter().rev().take_while(|action| action.at >= write.at)
 }

@@ -1,11 +1,10 @@
 //! Injects random faults into a run, mostly while an election is in progress.
 
-use super::run::{Run, running_leader};
+use super::run::Run;
 use crate::script::ELECTION_TIMER;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
-    Fault, Flight, FlightState, MessageRef, MessageSelector, Micros, Pcg, ProcessId, ResumeOrder, Simulation, Status,
-    Target,
+    Fault, Flight, MessageRef, MessageSelector, Micros, Node, Pcg, ResumeOrder, Simulation, Status, Target,
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -91,7 +90,8 @@ pub fn inject_message_faults(run: &mut Run, rng: &mut Pcg) {
     while run.now() < until && !run.has_ended() && run.scenario.script.len() < MAX_MESSAGE_FAULTS {
         run.run_until(run.timing.round_up(run.now() + run.timing.latency / 2));
         let is_new = |flight: &&Flight| flight.sent_event >= seen_until;
-        let messages: Vec<MessageRef> = in_flight(run).filter(is_new).map(|flight| flight.message).collect();
+        let messages: Vec<MessageRef> =
+            run.sim().messages_in_flight().filter(is_new).map(|flight| flight.message).collect();
         seen_until = run.sim().event_count();
         for MessageRef { kind, from, to, .. } in messages {
             let (from, to) = (Some(Target::Process(from)), Some(Target::Process(to)));
@@ -117,7 +117,7 @@ fn start_election(run: &mut Run, rng: &mut Pcg) {
     let pattern = match rng.between(0, 3) {
         0 | 1 if has_timer => Some(Pattern::Race),
         2 if has_timer => Some(Pattern::Timeout),
-        _ if running_leader(run.sim()).is_some() => Some(Pattern::RebootLeader),
+        _ if run.sim().facts().viable_leader().is_some() => Some(Pattern::RebootLeader),
         _ => None,
     };
     pattern.and_then(|pattern| expand(pattern, run, rng)).into_iter().flatten().for_each(|fault| run.inject(fault));
@@ -125,7 +125,7 @@ fn start_election(run: &mut Run, rng: &mut Pcg) {
 }
 
 fn has_candidate(sim: &dyn Simulation) -> bool {
-    sim.kernel().resolve(Target::Candidate).is_some()
+    sim.resolve(Target::Candidate).is_some()
 }
 
 /// Runs until the next step of an election, or for a random time.
@@ -135,13 +135,13 @@ fn wait(run: &mut Run, rng: &mut Pcg) {
         0 => run.run_until(now + rng.between(0, 2 * timeout)),
         1 => run.run_until(now + rng.between(0, 4 * run.timing.latency)),
         2 => {
-            let tenures = run.sim().kernel().metrics.tenures.len();
-            run.run_while(now + 2 * timeout, |sim| sim.kernel().metrics.tenures.len() == tenures);
+            let tenures = run.sim().facts().tenures().len();
+            run.run_while(now + 2 * timeout, |sim| sim.facts().tenures().len() == tenures);
         }
         _ => {
             for _ in 0..rng.between(1, 3) {
-                let before = run.sim().kernel().role_states.clone();
-                run.run_while(now + 2 * timeout, |sim| sim.kernel().role_states == before);
+                let before: Vec<_> = run.sim().nodes().map(Node::role_state).collect();
+                run.run_while(now + 2 * timeout, |sim| sim.nodes().map(Node::role_state).eq(before.iter().copied()));
             }
         }
     }
@@ -157,7 +157,7 @@ fn recover(run: &mut Run, rng: &mut Pcg) {
     for node in run.nodes_that_are(Status::Paused).collect::<Vec<_>>() {
         run.inject(Fault::Resume(Target::Process(node), resume_order(rng)));
     }
-    while !run.has_ended() && run.running().count() < run.sim().kernel().topology.quorum() {
+    while !run.has_ended() && run.running().count() < run.sim().topology().quorum() {
         let Some(node) = pick(run.nodes_that_are(Status::Down), rng) else { break };
         run.inject(Fault::Restart(Target::Process(node)));
     }
@@ -166,7 +166,7 @@ fn recover(run: &mut Run, rng: &mut Pcg) {
 fn expand(pattern: Pattern, run: &Run, rng: &mut Pcg) -> Option<Vec<Fault>> {
     let reboot = |target| vec![Fault::Crash(target), Fault::Restart(target)];
     let with_status = |status, rng: &mut Pcg| pick(run.nodes_that_are(status), rng).map(Target::Process);
-    let non_leaders = || run.running().filter(|&node| role(run.sim(), node) != Role::Leader).map(Target::Process);
+    let non_leaders = || run.running().filter(|&node| !run.sim().node(node).is_leader()).map(Target::Process);
     Some(match pattern {
         Pattern::Timeout => vec![Fault::TimeoutNow(pick(non_leaders(), rng)?)],
         Pattern::Race => {
@@ -174,9 +174,9 @@ fn expand(pattern: Pattern, run: &Run, rng: &mut Pcg) -> Option<Vec<Fault>> {
             vec![Fault::TimeoutNow(first), Fault::TimeoutNow(pick(non_leaders().filter(|&it| it != first), rng)?)]
         }
         Pattern::Overtake => {
-            let candidates = run.running().filter(|&node| role(run.sim(), node) == Role::Candidate);
+            let candidates = run.running().filter(|&node| run.sim().node(node).role() == Role::Candidate);
             let candidate = pick(candidates, rng)?;
-            let messages = in_flight(run).map(|flight| flight.message);
+            let messages = run.sim().messages_in_flight().map(|flight| flight.message);
             let message = pick(messages.filter(|message| [message.from, message.to].contains(&candidate)), rng)?;
             vec![
                 Fault::Delay(select(message, rng), random_delay(run, rng)),
@@ -187,10 +187,10 @@ fn expand(pattern: Pattern, run: &Run, rng: &mut Pcg) -> Option<Vec<Fault>> {
         Pattern::Restart => vec![Fault::Restart(with_status(Status::Down, rng)?)],
         Pattern::Reboot => reboot(pick_victim(run, rng)?),
         Pattern::RebootSender => {
-            let senders = in_flight(run).map(|flight| flight.message.from);
+            let senders = run.sim().messages_in_flight().map(|flight| flight.message.from);
             reboot(Target::Process(pick(senders.filter(|&node| run.running().any(|up| up == node)), rng)?))
         }
-        Pattern::RebootLeader => reboot(Target::Process(running_leader(run.sim())?)),
+        Pattern::RebootLeader => reboot(Target::Process(run.sim().facts().viable_leader()?)),
         Pattern::Isolate => vec![Fault::Isolate(pick_victim(run, rng)?)],
         Pattern::Partition => {
             let (first, second) = pick_pair(run, rng)?;
@@ -220,13 +220,9 @@ fn pick<T: Copy>(candidates: impl Iterator<Item = T>, rng: &mut Pcg) -> Option<T
     Some(candidates[rng.between(0, candidates.len().checked_sub(1)? as u64) as usize])
 }
 
-fn role(sim: &dyn Simulation, node: ProcessId) -> Role {
-    sim.kernel().role_states[sim.kernel().topology.slot(node)].role
-}
-
 /// Picks a running node. Half of the draws prefer leaders and candidates.
 fn pick_victim(run: &Run, rng: &mut Pcg) -> Option<Target> {
-    let contender = pick(run.running().filter(|&node| role(run.sim(), node) != Role::Follower), rng);
+    let contender = pick(run.running().filter(|&node| run.sim().node(node).role() != Role::Follower), rng);
     contender.filter(|_| rng.bernoulli(HALF)).or_else(|| pick(run.running(), rng)).map(Target::Process)
 }
 
@@ -235,12 +231,8 @@ fn pick_pair(run: &Run, rng: &mut Pcg) -> Option<(Target, Target)> {
     Some((first, pick(run.running().map(Target::Process).filter(|&other| other != first), rng)?))
 }
 
-fn in_flight(run: &Run) -> impl Iterator<Item = &Flight> {
-    run.sim().kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight)
-}
-
 fn pick_messages(run: &Run, rng: &mut Pcg) -> Option<MessageSelector> {
-    Some(select(pick(in_flight(run), rng)?.message, rng))
+    Some(select(pick(run.sim().messages_in_flight(), rng)?.message, rng))
 }
 
 /// Selects `message`, and sometimes all others of its type with the same sender or receiver.

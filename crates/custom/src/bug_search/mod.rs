@@ -11,7 +11,7 @@ mod run;
 mod timing;
 
 pub use bug::{Bug, BugKind};
-pub(crate) use run::{Run, running_leader};
+pub(crate) use run::Run;
 pub(crate) use timing::Timing;
 
 use conclave_engine::scenarios::Scenario;

@@ -5,8 +5,7 @@ use super::timing::Timing;
 use crate::first_failure;
 use conclave_engine::scenarios::{Entry, Scenario, Trigger};
 use conclave_engine::search::reported_violation;
-use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Fault, FlightState, Initiator, Micros, ProcessId, Simulation, Status};
+use conclave_engine::sim::{Fault, Initiator, Micros, ProcessId, Simulation, Status};
 use conclave_text::{format_duration, t};
 
 /// A run is abandoned without a verdict after this many steps.
@@ -53,7 +52,7 @@ impl Run {
     }
 
     pub fn steps(&self) -> u64 {
-        self.sim.kernel().steps
+        self.sim.step_count()
     }
 
     /// Whether the run has violated an invariant or has been abandoned.
@@ -86,7 +85,7 @@ impl Run {
 
     /// Continues without further faults for long enough to judge the run.
     pub fn finish(&mut self, expects_leader: bool) -> Option<Bug> {
-        let in_flight = self.sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+        let in_flight = self.sim.messages_in_flight();
         let calm_from = in_flight.map(|flight| flight.arrives_at).fold(self.now(), Micros::max);
         let settled_at = calm_from + SETTLING_TIMEOUTS * self.timing.timeout;
         if !expects_leader || !self.is_calm() {
@@ -95,14 +94,14 @@ impl Run {
         }
         let (mut since, mut had_leader) = (calm_from, false);
         self.run_while(settled_at, |sim| {
-            if std::mem::replace(&mut had_leader, running_leader(sim).is_some()) {
+            if std::mem::replace(&mut had_leader, sim.facts().viable_leader().is_some()) {
                 since = since.max(sim.now());
             }
             true
         });
         let term_before = self.highest_term();
-        self.run_while(since + LEADERLESS_TIMEOUTS * self.timing.timeout, |sim| running_leader(sim).is_none());
-        if self.has_ended() || running_leader(self.sim()).is_some() {
+        self.run_while(since + LEADERLESS_TIMEOUTS * self.timing.timeout, |sim| sim.facts().viable_leader().is_none());
+        if self.has_ended() || self.sim().facts().viable_leader().is_some() {
             return self.violation();
         }
         let (at, duration) = (since + SHOWN_TIMEOUTS * self.timing.timeout, format_duration(self.now() - since));
@@ -137,8 +136,7 @@ impl Run {
 
     /// Whether a link is cut, or messages are being dropped or delayed.
     pub fn is_network_impaired(&self) -> bool {
-        let kernel = self.sim.kernel();
-        kernel.network.cut_count > 0 || !kernel.drop_filters.is_empty() || !kernel.delay_filters.is_empty()
+        self.sim.network().cut_count > 0 || self.sim.has_message_filters()
     }
 
     pub fn running(&self) -> impl Iterator<Item = ProcessId> {
@@ -146,8 +144,7 @@ impl Run {
     }
 
     pub fn nodes_that_are(&self, status: Status) -> impl Iterator<Item = ProcessId> {
-        let kernel = self.sim.kernel();
-        kernel.topology.nodes().filter(move |&node| kernel.statuses[kernel.topology.slot(node)] == status)
+        self.sim.topology().nodes().filter(move |&node| self.sim.node(node).status() == status)
     }
 
     /// Whether any election algorithm should succeed: a majority is running, the others have crashed, and the network
@@ -155,32 +152,19 @@ impl Run {
     fn is_calm(&self) -> bool {
         !self.is_network_impaired()
             && self.nodes_that_are(Status::Paused).next().is_none()
-            && self.running().count() >= self.sim.kernel().topology.quorum()
+            && self.running().count() >= self.sim.topology().quorum()
     }
 
     fn highest_term(&self) -> Option<u64> {
-        self.sim.kernel().role_states.iter().filter_map(|state| state.term).map(|term| term.number).max()
+        self.sim.facts().highest_term().map(|term| term.number)
     }
 
     fn why_leaderless(&self, term_before: Option<u64>) -> String {
-        let kernel = self.sim.kernel();
-        let leads = |node: &ProcessId| kernel.role_states[kernel.topology.slot(*node)].role == Role::Leader;
-        match self.running().find(leads) {
+        match self.sim.facts().running_leaders().nodes().next() {
             Some(node) => t!("bug-no-leader-stale", node),
             None if self.highest_term() > term_before => t!("bug-no-leader-elections").into(),
             None if self.sim.next_event_at().is_none() => t!("bug-no-leader-idle").into(),
             None => t!("bug-no-leader-waiting").into(),
         }
     }
-}
-
-/// A running leader that a quorum could follow. A leader doesn't count once the others have moved to later terms.
-pub fn running_leader(sim: &dyn Simulation) -> Option<ProcessId> {
-    let kernel = sim.kernel();
-    let state = |node: ProcessId| &kernel.role_states[kernel.topology.slot(node)];
-    let running = || kernel.topology.nodes().filter(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Up);
-    running().filter(|&node| state(node).role == Role::Leader).find(|&leader| {
-        let could_follow = |node: &ProcessId| state(leader).term.is_none() || state(*node).term <= state(leader).term;
-        running().filter(could_follow).count() >= kernel.topology.quorum()
-    })
 }

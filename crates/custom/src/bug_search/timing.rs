@@ -1,6 +1,6 @@
 //! Fits the network and the search's durations to a script's own timeouts.
 
-use super::run::{Run, running_leader};
+use super::run::Run;
 use crate::election_timeout;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
@@ -47,8 +47,8 @@ impl Timing {
     fn failover_time(self, seed: u64) -> Option<Micros> {
         let elect = |run: &mut Run| {
             let limit = run.steps() + MAX_ELECTION_STEPS;
-            run.run_while(run.now() + HOUR, |sim| running_leader(sim).is_none() && sim.kernel().steps < limit);
-            running_leader(run.sim())
+            run.run_while(run.now() + HOUR, |sim| sim.facts().viable_leader().is_none() && sim.step_count() < limit);
+            run.sim().facts().viable_leader()
         };
         let mut run = Run::start(self, 3, seed)?;
         let leader = elect(&mut run)?;

@@ -2,10 +2,10 @@
 
 use super::finding::Finding;
 use super::task::Step;
-use crate::bug_search::{BugSearch, Run, Timing, running_leader};
+use crate::bug_search::{BugSearch, Run, Timing};
 use conclave_engine::scenarios::Trigger;
-use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::{Fault, FlightState, Micros, Pcg, ProcessId, Simulation, Target};
+use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::{Fault, Micros, Node, Pcg, ProcessId, Simulation, Target};
 use conclave_text::{format_duration, t};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,7 +40,7 @@ pub fn check_requirements(step: Step, search: &BugSearch) -> Checked {
 
 fn requests_votes(timing: Timing) -> Checked {
     let mut run = start(timing, 3)?;
-    let initial = |run: &Run, node| state(run.sim(), node);
+    let initial = |run: &Run, node| run.sim().node(node).role_state();
     for node in THREE_NODES {
         require(&run, initial(&run, node).term.is_some(), || t!("unmet-term", node))?;
         require(&run, initial(&run, node).role == Role::Follower, || t!("unmet-follower", node))?;
@@ -54,7 +54,7 @@ fn requests_votes(timing: Timing) -> Checked {
         let mut run = start(timing, 3)?;
         let peers = || THREE_NODES.into_iter().filter(|&peer| peer != node);
         peers().for_each(|peer| run.inject(Fault::Crash(Target::Process(peer))));
-        let sent = |sim: &dyn Simulation| peers().map(|peer| sim.kernel().network.link(node, peer).sent).min();
+        let sent = |sim: &dyn Simulation| peers().map(|peer| sim.network().link(node, peer).sent).min();
         let at_start = sent(run.sim());
         wait_for(&mut run, |sim| sent(sim) > at_start, |duration| t!("unmet-request", node, duration))?;
         first_requests.insert(run.now());
@@ -62,13 +62,13 @@ fn requests_votes(timing: Timing) -> Checked {
         wait_for(&mut run, |sim| sent(sim) > so_far, |duration| t!("unmet-retry", node, duration))?;
     }
     let first_term = THREE_NODES.map(|node| initial(&run, node).term).into_iter().max().flatten();
-    let is_candidate = |state: &RoleState| state.role == Role::Candidate && state.term > first_term;
-    let has_candidate = |sim: &dyn Simulation| sim.kernel().role_states.iter().any(is_candidate);
+    let is_candidate = |node: Node| node.role() == Role::Candidate && node.term() > first_term;
+    let has_candidate = |sim: &dyn Simulation| sim.nodes().any(is_candidate);
     wait_for(&mut run, has_candidate, |duration| t!("unmet-candidate", duration))?;
     // `votedFor` is optional in `status`, but the skeleton's version returns it.
     let status = run.scenario.algorithm.code().and_then(|code| code.split_once("function status")?.1.split_once("\n}"));
     let reports_votes = status.is_some_and(|(body, _)| body.contains("votedFor"));
-    for node in THREE_NODES.into_iter().filter(|&node| reports_votes && is_candidate(&state(run.sim(), node))) {
+    for node in THREE_NODES.into_iter().filter(|&node| reports_votes && is_candidate(run.sim().node(node))) {
         let vote = run.sim().inspect(node).vote.map(|vote| vote.candidate);
         require(&run, vote == Some(node), || t!("unmet-own-vote", node))?;
     }
@@ -89,14 +89,14 @@ struct VoteLog {
 impl VoteLog {
     /// Returns false once a node has voted twice in a term.
     fn observe(&mut self, sim: &dyn Simulation) -> bool {
-        for voter in sim.kernel().topology.nodes() {
+        for voter in sim.topology().nodes() {
             let Some(vote) = sim.inspect(voter).vote else { continue };
             let (second, term) = (vote.candidate, vote.term.number);
             let first = *self.votes.entry((voter, term)).or_insert(second);
             if first != second {
                 self.double_vote = Some(t!("unmet-double-vote", voter, first, second, term));
             }
-            let mut in_flight = sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+            let mut in_flight = sim.messages_in_flight();
             self.has_reply |= in_flight.any(|flight| (flight.message.from, flight.message.to) == (voter, second));
         }
         self.double_vote.is_none()
@@ -115,7 +115,8 @@ fn grants_votes(search: &BugSearch) -> Checked {
         let (mut run, mut log) = (start(timing, 3)?, VoteLog::default());
         run.inject(Fault::Crash(Target::Process(crashed)));
         // `votedFor` is optional in `status`, and a leader also shows that a vote was granted.
-        let has_vote = |sim: &dyn Simulation| !log.observe(sim) || log.has_reply || running_leader(sim).is_some();
+        let has_vote =
+            |sim: &dyn Simulation| !log.observe(sim) || log.has_reply || sim.facts().viable_leader().is_some();
         wait_for(&mut run, has_vote, |duration| t!("unmet-vote", duration))?;
     }
     let (mut rng, mut has_votes, mut has_new_vote) = (Pcg::new(1, 0), false, false);
@@ -148,14 +149,14 @@ fn counts_votes(timing: Timing) -> Checked {
         let mut run = start(timing, nodes)?;
         minority().for_each(|node| run.inject(Fault::Crash(Target::Process(node))));
         let running = run.running().count();
-        let has_leader = |sim: &dyn Simulation| running_leader(sim).is_some();
+        let has_leader = |sim: &dyn Simulation| sim.facts().viable_leader().is_some();
         wait_for(&mut run, has_leader, |duration| t!("unmet-leader", running, nodes, duration))?;
 
         let mut run = start(timing, nodes)?;
         let majority: Vec<ProcessId> = run.running().filter(|node| !minority().any(|it| it == *node)).collect();
         majority.into_iter().for_each(|node| run.inject(Fault::Crash(Target::Process(node))));
-        run.run_while(STABLE_TIMEOUTS * timing.timeout, |sim| sim.kernel().metrics.tenures.is_empty());
-        if let Some(node) = run.sim().kernel().metrics.tenures.first().map(|tenure| tenure.process) {
+        run.run_while(STABLE_TIMEOUTS * timing.timeout, |sim| !sim.facts().has_had_leader());
+        if let Some(node) = run.sim().facts().tenures().first().map(|tenure| tenure.process) {
             require(&run, false, || t!("unmet-majority", node, running = minority().count(), nodes))?;
         }
     }
@@ -166,24 +167,24 @@ fn keeps_leader(timing: Timing, nodes: u8) -> Checked {
     let mut run = start(timing, nodes)?;
     let mut attempts = 0;
     let old = loop {
-        let has_leader = |sim: &dyn Simulation| running_leader(sim).is_some();
+        let has_leader = |sim: &dyn Simulation| sim.facts().viable_leader().is_some();
         wait_for(&mut run, has_leader, |duration| t!("unmet-leader", running = nodes, nodes, duration))?;
-        let leader = running_leader(run.sim());
-        run.run_while(run.now() + STABLE_TIMEOUTS * timing.timeout, |sim| running_leader(sim) == leader);
-        if let Some(leader) = leader.filter(|_| running_leader(run.sim()) == leader) {
+        let leader = run.sim().facts().viable_leader();
+        run.run_while(run.now() + STABLE_TIMEOUTS * timing.timeout, |sim| sim.facts().viable_leader() == leader);
+        if let Some(leader) = leader.filter(|_| run.sim().facts().viable_leader() == leader) {
             break leader;
         }
         attempts += 1;
         require(&run, attempts < STABILITY_ATTEMPTS, || t!("unmet-stable", count = attempts))?;
     };
     for node in run.running().filter(|&node| node != old) {
-        require(&run, state(run.sim(), node).role == Role::Follower, || t!("unmet-follows", node, leader = old))?;
+        require(&run, run.sim().node(node).role() == Role::Follower, || t!("unmet-follows", node, leader = old))?;
     }
     run.inject(Fault::Isolate(Target::Process(old)));
-    let is_replaced = |sim: &dyn Simulation| running_leader(sim).is_some_and(|leader| leader != old);
+    let is_replaced = |sim: &dyn Simulation| sim.facts().viable_leader().is_some_and(|leader| leader != old);
     wait_for(&mut run, is_replaced, |duration| t!("unmet-failover", leader = old, duration))?;
     run.inject(Fault::Heal);
-    let has_stepped_down = |sim: &dyn Simulation| state(sim, old).role != Role::Leader;
+    let has_stepped_down = |sim: &dyn Simulation| !sim.node(old).is_leader();
     wait_for(&mut run, has_stepped_down, |duration| t!("unmet-step-down", leader = old, duration))
 }
 
@@ -194,10 +195,6 @@ fn start(timing: Timing, nodes: u8) -> Checked<Run> {
 fn not_loaded(timing: Timing) -> Box<Finding> {
     let description = t!("unmet-not-loaded").into();
     Box::new(Finding { kind: None, description, scenario: timing.scenario(3, 1), at: 0, line: None })
-}
-
-fn state(sim: &dyn Simulation, node: ProcessId) -> RoleState {
-    sim.kernel().role_states[sim.kernel().topology.slot(node)]
 }
 
 /// Fails if the run has violated an invariant, or else with `observed` unless `is_met`.

@@ -7,19 +7,20 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::search::reported_violation;
 use conclave_engine::sim::{EventKind, Fault, Initiator, MILLISECOND, ProcessId, SECOND, Target};
+use conclave_test_support::scenario_run::role_states;
 
 const N1: Target = Target::Process(ProcessId::Node(1));
 
 #[test]
 fn the_sample_replaces_a_crashed_leader() {
     let mut sim = run(RAFT, SECOND);
-    let first = sim.kernel().resolve(Target::Leader).expect("a leader");
+    let first = sim.leader().expect("a leader");
     sim.inject(Initiator::Script, &Fault::Crash(Target::Leader));
     let mut checkpoint = sim.checkpoint();
     sim.run_until(3 * SECOND);
     checkpoint.run_until(3 * SECOND);
-    assert!(sim.kernel().resolve(Target::Leader).is_some_and(|leader| leader != first));
-    assert_eq!(checkpoint.kernel().role_states, sim.kernel().role_states);
+    assert!(sim.leader().is_some_and(|leader| leader != first));
+    assert_eq!(role_states(checkpoint.as_ref()), role_states(sim.as_ref()));
     assert!(reported_violation(sim.as_ref()).is_none());
 }
 

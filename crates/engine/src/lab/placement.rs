@@ -1,6 +1,6 @@
 //! Evaluates where a cluster's voters are: which region failures it survives, and how long a commit takes.
 
-use crate::sim::{Kernel, Micros, NodeSet, ProcessId, Region, Simulation, Status};
+use crate::sim::{Micros, NodeSet, ProcessId, Region, Simulation};
 
 /// The network time from a leader sending an entry until a majority of the voters has acknowledged it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,7 +29,7 @@ pub enum RegionLoss {
 
 /// Each region, with whether the cluster can still have a leader that accepts writes if that region alone fails.
 pub fn survives_region_failures(sim: &dyn Simulation) -> Vec<(&Region, bool)> {
-    let regions = sim.kernel().labels.regions.iter();
+    let regions = sim.labels().regions.iter();
     regions
         .map(|region| (region, matches!(region_loss(sim, region), RegionLoss::Tolerated | RegionLoss::NoFailover)))
         .collect()
@@ -38,21 +38,18 @@ pub fn survives_region_failures(sim: &dyn Simulation) -> Vec<(&Region, bool)> {
 /// What happens if `region` alone fails. Ignores current faults, but goes by the current members and synchronous
 /// standby. Members of the service that are in no region are assumed to stay up.
 pub fn region_loss(sim: &dyn Simulation, region: &Region) -> RegionLoss {
-    let kernel = sim.kernel();
-    let rest = NodeSet::up_to(kernel.topology.nodes) - region.nodes;
-    let live = kernel.topology.nodes().find(|&node| {
-        kernel.statuses[kernel.topology.slot(node)] != Status::Down && sim.members_of(node) == kernel.members
-    });
+    let rest = NodeSet::up_to(sim.topology().nodes) - region.nodes;
+    let live = sim.topology().nodes().find(|&node| !sim.node(node).is_down() && sim.members_of(node) == sim.members());
     let has_quorum = match live {
         Some(node) => sim.has_election_quorum(node, rest),
-        None => !sim.has_node_quorums() || kernel.members.is_majority(rest),
+        None => !sim.has_node_quorums() || sim.members().is_majority(rest),
     };
     let has_candidate = match sim.replication() {
         Some(replication) => !replication.successors(rest).is_empty(),
         None => sim.has_node_quorums() || rest.nodes().any(|node| sim.election_requirements(node).may_lead),
     };
-    let min_nodes = sim.election_requirements(ProcessId::Node(1)).min_nodes.min(kernel.topology.nodes.into());
-    if !region.members.is_empty() && 2 * region.members.len() >= kernel.service_size().into() {
+    let min_nodes = sim.election_requirements(ProcessId::Node(1)).min_nodes.min(sim.topology().nodes.into());
+    if !region.members.is_empty() && 2 * region.members.len() >= sim.labels().service_size(sim.topology()).into() {
         // Failsafe mode needs an answer from every replica.
         let carries_on = region.nodes.is_empty() && sim.replication().is_some_and(|state| state.has_failsafe);
         if carries_on { RegionLoss::NoFailover } else { RegionLoss::NoService }
@@ -70,19 +67,18 @@ pub fn region_loss(sim: &dyn Simulation, region: &Region) -> RegionLoss {
 /// The round trip that a commit by `leader` needs, given the current faults and without disk writes. `None` if it can't
 /// reach a majority, or if the algorithm's nodes don't form quorums.
 pub fn commit_round_trip(sim: &dyn Simulation, leader: ProcessId) -> Option<RoundTrip> {
-    let kernel = sim.kernel();
-    majority_round_trip(kernel, leader, kernel.connected_nodes(leader)).filter(|_| sim.has_node_quorums())
+    majority_round_trip(sim, leader, sim.node(leader).connected_nodes()).filter(|_| sim.has_node_quorums())
 }
 
 /// The round trip from `node` to the nearest majority of the voters among `available`.
-pub(super) fn majority_round_trip(kernel: &Kernel, node: ProcessId, available: NodeSet) -> Option<RoundTrip> {
+pub(super) fn majority_round_trip(sim: &dyn Simulation, node: ProcessId, available: NodeSet) -> Option<RoundTrip> {
     let completing_reply = |bound: fn((Micros, Micros)) -> Micros| {
-        let one_way = |from, to| if from == to { 0 } else { bound(kernel.network.latency(from, to)) };
+        let one_way = |from, to| if from == to { 0 } else { bound(sim.network().latency(from, to)) };
         let mut replies: Vec<_> =
             available.nodes().map(|peer| (one_way(node, peer) + one_way(peer, node), peer)).collect();
         replies.sort_unstable();
         let mut replied = NodeSet::default();
-        replies.into_iter().find(|&(_, peer)| replied.insert(peer) && kernel.members.is_majority(replied))
+        replies.into_iter().find(|&(_, peer)| replied.insert(peer) && sim.members().is_majority(replied))
     };
     let (longest, last_to_reply) = completing_reply(|(_, high)| high)?;
     Some(RoundTrip { shortest: completing_reply(|(low, _)| low)?.0, longest, last_to_reply })

@@ -32,7 +32,7 @@ impl Timing {
     /// The timing of the node with the most serious problem, then the shortest timeout, then the longest round trip.
     /// Returns `None` if the protocol has no election timeout.
     pub fn of(sim: &dyn Simulation) -> Option<Timing> {
-        let timings = sim.kernel().topology.nodes().filter_map(|node| Timing::of_node(sim, node));
+        let timings = sim.topology().nodes().filter_map(|node| Timing::of_node(sim, node));
         timings.min_by_key(|timing| {
             (timing.problem().is_none(), timing.problem(), timing.timeout, Reverse(timing.round_trip))
         })
@@ -40,7 +40,7 @@ impl Timing {
 
     /// The timing of one node, given its own timeout and links. Any other node may be its leader.
     pub fn of_node(sim: &dyn Simulation, node: ProcessId) -> Option<Timing> {
-        let (kernel, network) = (sim.kernel(), &sim.kernel().network);
+        let network = sim.network();
         let setting = |node, id| Some(sim.setting(node, field_by_id(sim.setting_fields(), id)?.key));
         let (Value::Range(timeout, _) | Value::Duration(timeout)) = setting(node, "election_timeout")? else {
             return None;
@@ -51,8 +51,8 @@ impl Timing {
                 if let Some(Value::Duration(interval)) = setting(leader, "heartbeat") { interval } else { 0 };
             interval + max_latency - min_latency
         };
-        let peers = || kernel.topology.nodes().filter(|&peer| peer != node);
-        let votes = majority_round_trip(kernel, node, NodeSet::up_to(kernel.topology.nodes));
+        let peers = || sim.topology().nodes().filter(|&peer| peer != node);
+        let votes = majority_round_trip(sim, node, NodeSet::up_to(sim.topology().nodes));
         Some(Timing {
             timeout,
             heartbeat_gap: peers().map(gap_from).max().unwrap_or(0),

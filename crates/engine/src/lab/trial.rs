@@ -5,9 +5,7 @@ use super::metric::{CENSORED, Metric, NOT_STARTED};
 use crate::playback::{NextStep, Recording, Scheduler};
 use crate::scenarios::ScenarioError;
 use crate::sim::cluster::term_and_role::Role;
-use crate::sim::{
-    Kernel, MINUTE, Micros, STORE_KINDS, Simulation, Status, WriteCounts, WriteOutcome, check_linearizability,
-};
+use crate::sim::{MINUTE, Micros, Node, Simulation, WriteCounts, WriteOutcome, check_linearizability};
 
 /// Simulated time that a run waits for the script entry that starts measurement. After that, it counts as
 /// `NOT_STARTED`.
@@ -131,10 +129,10 @@ impl TrialRunner {
         let mut until = MAX_WARMUP;
         if plan.since == MeasureFrom::Start {
             // Count the messages sent during boot, but not the terms loaded from disk.
-            let initial = Counters { term: highest_term(sim.kernel()), ..Counters::default() };
+            let initial = Counters { term: highest_term(sim), ..Counters::default() };
             until = plan.limit;
             result.started = true;
-            result.record_roles(sim.kernel(), &initial);
+            result.record_roles(sim, &initial);
             baseline = Some(initial);
         }
         let mut is_over = false;
@@ -145,14 +143,14 @@ impl TrialRunner {
                     result.started = true;
                     result.started_at = sim.now();
                     until = sim.now().saturating_add(plan.limit);
-                    baseline = Some(Counters::capture(sim.kernel(), &plan));
+                    baseline = Some(Counters::capture(sim, &plan));
                 }
                 (Some(baseline), _) => {
                     if changes.role_states {
-                        result.record_roles(sim.kernel(), baseline);
+                        result.record_roles(sim, baseline);
                     }
-                    if result.first_write.is_none() && sim.kernel().store.stats.accepted > baseline.accepted {
-                        result.record_write(sim.kernel(), baseline);
+                    if result.first_write.is_none() && sim.store().stats.accepted > baseline.accepted {
+                        result.record_write(sim, baseline);
                     }
                     if !is_over && result.is_over(plan.until) {
                         is_over = true;
@@ -168,7 +166,7 @@ impl TrialRunner {
         let Some(baseline) = baseline else { return result };
         let end = if is_over && plan.settle == 0 { sim.now() } else { until };
         sim.advance_to(end);
-        result.record_counts(sim.kernel(), &baseline, &plan);
+        result.record_counts(sim, &baseline, &plan);
         result
     }
 }
@@ -183,37 +181,36 @@ impl TrialResult {
         }
     }
 
-    fn record_roles(&mut self, kernel: &Kernel, baseline: &Counters) {
-        let elapsed = kernel.now - baseline.at;
-        let has_new_leader = kernel.metrics.tenures.len() > baseline.tenures;
-        let is_candidate =
-            |slot: usize| kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Candidate;
-        if self.detected.is_none() && (has_new_leader || kernel.topology.node_slots().any(is_candidate)) {
+    fn record_roles(&mut self, sim: &dyn Simulation, baseline: &Counters) {
+        let elapsed = sim.now() - baseline.at;
+        let has_new_leader = sim.facts().tenures().len() > baseline.tenures;
+        let is_candidate = |node: Node| node.is_up() && node.role() == Role::Candidate;
+        if self.detected.is_none() && (has_new_leader || sim.nodes().any(is_candidate)) {
             self.detected = Some(elapsed);
         }
         if self.new_leader.is_none() && has_new_leader {
             self.new_leader = Some(elapsed);
         }
-        if self.quorum_follows.is_none() && has_new_leader && kernel.metrics.has_quorum_leader() {
+        if self.quorum_follows.is_none() && has_new_leader && sim.facts().has_followed_leader() {
             self.quorum_follows = Some(elapsed);
         }
     }
 
     /// Sets `first_write`: the time from `baseline` until the store accepted a write from a newly elected leader.
-    fn record_write(&mut self, kernel: &Kernel, baseline: &Counters) {
+    fn record_write(&mut self, sim: &dyn Simulation, baseline: &Counters) {
         let is_new_leader =
-            |process| kernel.metrics.tenures.iter().skip(baseline.tenures).any(|tenure| tenure.process == process);
-        let recent_rows = kernel.store.ledger.iter().rev().take_while(|row| row.at >= baseline.at);
+            |process| sim.facts().tenures().iter().skip(baseline.tenures).any(|tenure| tenure.process == process);
+        let recent_rows = sim.store().ledger.iter().rev().take_while(|row| row.at >= baseline.at);
         let first = recent_rows.filter(|row| row.outcome != WriteOutcome::Rejected && is_new_leader(row.writer)).last();
         self.first_write = first.map(|row| row.at - baseline.at);
     }
 
-    fn record_counts(&mut self, kernel: &Kernel, baseline: &Counters, plan: &MeasurementPlan) {
-        let end = Counters::capture(kernel, plan);
+    fn record_counts(&mut self, sim: &dyn Simulation, baseline: &Counters, plan: &MeasurementPlan) {
+        let end = Counters::capture(sim, plan);
         self.terms = end.term.saturating_sub(baseline.term);
         self.messages = end.messages - baseline.messages;
         self.leaderless = end.leaderless - baseline.leaderless;
-        self.unavailable = kernel.facts.availability.outages.total_between(baseline.at, end.at);
+        self.unavailable = sim.facts().outage_periods().total_between(baseline.at, end.at);
         self.two_leaders = end.two_leaders - baseline.two_leaders;
         self.leaders = (end.tenures - baseline.tenures) as u64;
         self.accepted = end.accepted - baseline.accepted;
@@ -227,29 +224,26 @@ impl TrialResult {
 }
 
 impl Counters {
-    fn capture(kernel: &Kernel, plan: &MeasurementPlan) -> Counters {
-        let protocol_kinds = kernel.counts_by_kind.len() - STORE_KINDS.len();
-        let is_counted = |&(kind, _): &(usize, _)| plan.kind_mask >> kind.min(63) & 1 == 1;
-        let counted = kernel.counts_by_kind[..protocol_kinds].iter().enumerate().filter(is_counted);
+    fn capture(sim: &dyn Simulation, plan: &MeasurementPlan) -> Counters {
+        let counted = (0..sim.message_kinds().len() as u8).filter(|&kind| plan.kind_mask >> kind.min(63) & 1 == 1);
         Counters {
-            at: kernel.now,
-            tenures: kernel.metrics.tenures.len(),
-            term: highest_term(kernel),
-            messages: counted.map(|(_, counts)| counts.sent).sum(),
-            leaderless: kernel.metrics.majority_leaderless,
-            two_leaders: kernel.metrics.multi_leader,
-            accepted: kernel.store.stats.accepted,
-            rejected: kernel.store.stats.rejected,
-            corrupted: kernel.store.stats.corrupted,
-            conflicts: kernel.store.stats.conflicts(),
-            requests: kernel.clients.write_counts(),
-            uncommitted: kernel.clients.stall_time(kernel.now),
-            stale_reads: check_linearizability(&kernel.clients).stale_reads.len(),
+            at: sim.now(),
+            tenures: sim.facts().tenures().len(),
+            term: highest_term(sim),
+            messages: counted.map(|kind| sim.message_counts(kind).sent).sum(),
+            leaderless: sim.facts().time_without_followed_leader(),
+            two_leaders: sim.facts().time_with_rival_claims(),
+            accepted: sim.store().stats.accepted,
+            rejected: sim.store().stats.rejected,
+            corrupted: sim.store().stats.corrupted,
+            conflicts: sim.store().stats.conflicts(),
+            requests: sim.clients().write_counts(),
+            uncommitted: sim.clients().stall_time(sim.now()),
+            stale_reads: check_linearizability(sim.clients()).stale_reads.len(),
         }
     }
 }
 
-fn highest_term(kernel: &Kernel) -> u64 {
-    let terms = kernel.role_states.iter().filter_map(|role_state| role_state.term);
-    terms.map(|term| term.number).max().unwrap_or(0)
+fn highest_term(sim: &dyn Simulation) -> u64 {
+    sim.facts().highest_term().map_or(0, |term| term.number)
 }

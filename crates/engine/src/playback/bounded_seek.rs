@@ -3,7 +3,7 @@
 use super::player::{Moment, Player};
 use super::recording::Recording;
 use crate::scenarios::Trigger;
-use crate::sim::{END_OF_TIME, EventId, Kernel, MILLISECOND, Micros};
+use crate::sim::{END_OF_TIME, EventId, MILLISECOND, Micros, Simulation};
 
 /// The position at which to open a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -81,7 +81,7 @@ impl Player {
     }
 
     fn exceeds_limits(&self, step_limit: u64) -> bool {
-        self.scheduler.steps >= step_limit || is_overloaded(self.simulation.kernel())
+        self.scheduler.steps >= step_limit || is_overloaded(self.sim())
     }
 }
 
@@ -91,7 +91,8 @@ pub fn step_budget(recording: &Recording) -> u64 {
 }
 
 /// Whether the simulation has too many messages in flight or queued events to continue.
-pub fn is_overloaded(kernel: &Kernel) -> bool {
+pub fn is_overloaded(sim: &dyn Simulation) -> bool {
+    let kernel = sim.kernel();
     kernel.flights.len() > MAX_PENDING || kernel.queue.len() > MAX_PENDING
 }
 

@@ -90,7 +90,7 @@ fn find_cues(recording: &Recording) -> Option<Vec<Cue>> {
             && next.is_none_or(|(at, _)| !sequence.has_placeholder_from(at));
         let is_over_limit = waiting_steps > MAX_WAITING_STEPS
             || scheduler.steps >= step_budget(recording)
-            || is_overloaded(sim.kernel());
+            || is_overloaded(sim.as_ref());
         let Some((at, step)) = next.filter(|_| !is_done && !is_over_limit) else { break };
         if scheduler.execute(sim.as_mut(), actions, (at, step)).leadership {
             last_change = at;
@@ -166,7 +166,7 @@ impl<'a> Sequence<'a> {
                 let at = previous?.max(sim.now());
                 let has_come = at == sim.now() || at < next_step;
                 let since = self.anchor_time(line);
-                let tenures = &sim.kernel().metrics.tenures;
+                let tenures = sim.facts().tenures();
                 let prior_tenures = since.map_or(0, |since| tenures.partition_point(|tenure| tenure.from <= since));
                 (has_come && condition.holds_since(sim, prior_tenures, since)).then_some(at)
             }

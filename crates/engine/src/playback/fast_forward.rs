@@ -55,10 +55,8 @@ pub struct RoleChange {
 impl Player {
     /// Simulates ahead to the next time that a node changes its role. The lookahead grows with `speed`.
     pub fn next_role_change(&mut self, speed: Speed) -> Option<RoleChange> {
-        let roles = |sim: &dyn Simulation| -> Vec<Role> {
-            let kernel = sim.kernel();
-            kernel.topology.nodes().map(|node| kernel.role_states[kernel.topology.slot(node)].role).collect()
-        };
+        let roles =
+            |sim: &dyn Simulation| -> Vec<Role> { sim.topology().nodes().map(|node| sim.node(node).role()).collect() };
         let before = roles(self.simulation.as_ref());
         let mut lookahead = self.simulation.checkpoint();
         lookahead.set_invariant_checks(false);

@@ -168,7 +168,7 @@ fn major_kind(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKin
             Role::Candidate => Some(MilestoneKind::Election),
             Role::Leader => Some(MilestoneKind::Leader),
             Role::Follower => {
-                let ended = simulation.kernel().metrics.tenure_ended_at(event.process, event.at);
+                let ended = simulation.facts().tenure_ended_at(event.process, event.at);
                 ended.map(|_| MilestoneKind::SteppedDown)
             }
         },

@@ -1,7 +1,7 @@
 //! Fills in the placeholders of a caption: `{leader}`, `{old_leader}` and `{term}`.
 
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::{Kernel, Micros, ProcessId, Simulation};
+use crate::sim::{Micros, ProcessId, Simulation};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Placeholder {
@@ -43,7 +43,7 @@ impl Placeholder {
 
 /// What the placeholders stand for when a caption appears.
 pub struct CaptionValues<'a> {
-    kernel: &'a Kernel,
+    sim: &'a dyn Simulation,
     /// The newest of the current leaders. It may crash or step down at that very instant.
     pub leader: Option<ProcessId>,
     /// The latest leader that has been replaced or has stopped leading.
@@ -54,22 +54,22 @@ pub struct CaptionValues<'a> {
 impl CaptionValues<'_> {
     /// There are no values if `sim` hasn't reached the time `at`.
     pub fn at(sim: &dyn Simulation, at: Micros) -> CaptionValues<'_> {
-        let kernel = sim.kernel();
         let is_known = sim.next_event_at().is_none_or(|next| next > at);
-        let begun = || kernel.metrics.tenures.iter().rev().filter(|tenure| is_known && tenure.from <= at);
+        let begun = || sim.facts().tenures().iter().rev().filter(|tenure| is_known && tenure.from <= at);
         let current = begun().find(|tenure| tenure.until.is_none_or(|until| until >= at));
         let lasting = current.filter(|tenure| tenure.until != Some(at)).map(|tenure| tenure.process);
         CaptionValues {
-            kernel,
+            sim,
             leader: current.map(|tenure| tenure.process),
             old_leader: begun().map(|tenure| tenure.process).find(|&node| Some(node) != lasting),
-            term: current.and_then(|tenure| tenure.term).filter(|_| kernel.has_terms()),
+            term: current.and_then(|tenure| tenure.term).filter(|_| sim.has_terms()),
         }
     }
 
     /// The value as the stage writes it.
     pub fn get(&self, placeholder: Placeholder) -> Option<String> {
-        let (labels, topology) = (&self.kernel.labels, self.kernel.topology);
+        let labels = self.sim.labels();
+        let topology = self.sim.topology();
         let name = |node: ProcessId| labels.name(node, topology).unwrap_or_else(|| node.to_string());
         match placeholder {
             Placeholder::Leader => self.leader.map(name),

@@ -7,7 +7,7 @@ use crate::sim::{DISABLED_RULES_KEY, Fault, Micros, SettingScope, Settings, Valu
 pub struct UserAction {
     pub at: Micros,
     /// Number of simulation steps at time `at` that precede this action, which orders it among simultaneous events. See
-    /// `Kernel::steps_this_instant`.
+    /// `sim.steps_this_instant()`.
     pub after_steps: u32,
     pub fault: Fault,
 }

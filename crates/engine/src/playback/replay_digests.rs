@@ -76,8 +76,7 @@ pub fn matches_until(recording: &Recording, samples: &[DigestSample]) -> Micros 
             }
             matched_until = simulation.now();
         }
-        let kernel = simulation.kernel();
-        samples.peek().is_some() && kernel.steps < max_steps && !is_overloaded(kernel)
+        samples.peek().is_some() && simulation.step_count() < max_steps && !is_overloaded(simulation)
     });
     matched_until
 }

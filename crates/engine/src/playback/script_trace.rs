@@ -89,11 +89,11 @@ fn trace(
         let has_passed_captions = || {
             let has_passed = |at: &Micros| next.is_none_or(|(next, _)| next > *at);
             scenario.captions.is_empty() && pressed_at.is_none()
-                || !sim.kernel().metrics.tenures.is_empty() && sequence.times.iter().flatten().all(has_passed)
+                || !sim.kernel().leadership.tenures.is_empty() && sequence.times.iter().flatten().all(has_passed)
         };
         let is_done = sequence.waiting.is_empty() && actions_left == 0 && !awaits_press && has_passed_captions();
         let is_over_limit =
-            waiting_steps > MAX_WAITING_STEPS || scheduler.steps >= max_steps || is_overloaded(sim.kernel());
+            waiting_steps > MAX_WAITING_STEPS || scheduler.steps >= max_steps || is_overloaded(sim.as_ref());
         let Some((at, step)) = next.filter(|_| !is_done && !is_over_limit) else { break };
         let (first_event, faults_before) = (sim.event_count(), network_faults(sim.kernel()));
         if scheduler.execute(sim.as_mut(), actions, (at, step)).leadership {

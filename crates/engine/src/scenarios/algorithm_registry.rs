@@ -116,10 +116,12 @@ impl Registration {
 pub struct Algorithm(pub &'static Registration);
 
 impl Algorithm {
+    /// The eight built-in algorithms.
     pub fn all() -> impl Iterator<Item = Algorithm> + Clone {
         REGISTRY.iter().map(Algorithm)
     }
 
+    /// Looks up `raft`, `paxos`, `zab`, `bully`, `ring`, `zookeeper`, `lease` or `appointed`, which is Kafka.
     pub fn by_id(id: &str) -> Option<Algorithm> {
         let canonical = SHORT_IDS.iter().find(|(alias, _)| *alias == id).map_or(id, |(_, canonical)| canonical);
         Algorithm::all().find(|algorithm| algorithm.0.id == canonical)

@@ -1,7 +1,7 @@
 //! Conditions that a script entry can wait for. They are evaluated after every event.
 
 use crate::sim::cluster::term_and_role::{Role, Term};
-use crate::sim::{Kernel, Micros, ProcessId, Simulation, Status, Target, VoterStatus, WorkerStage, WriteOutcome};
+use crate::sim::{Micros, Node, ProcessId, Simulation, VoterStatus, WriteOutcome};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Condition {
@@ -51,22 +51,23 @@ impl Condition {
     /// Whether the condition holds now. `Elected` ignores the run's first `prior_tenures` periods of leadership.
     /// `Quiet` depends on elapsed time, which the caller must track, and is always false here.
     pub fn holds(self, simulation: &dyn Simulation, prior_tenures: usize) -> bool {
-        let kernel = simulation.kernel();
+        let facts = simulation.facts();
         match self {
             Condition::Elected => {
-                let mut ongoing =
-                    kernel.metrics.tenures.iter().skip(prior_tenures).filter(|tenure| tenure.until.is_none());
-                ongoing.any(|tenure| is_active_leader(kernel, kernel.topology.slot(tenure.process)))
+                let mut ongoing = facts.tenures().iter().skip(prior_tenures).filter(|tenure| tenure.until.is_none());
+                ongoing.any(|tenure| facts.running_leaders().contains(tenure.process))
             }
-            Condition::Leader => kernel.topology.node_slots().any(|slot| is_active_leader(kernel, slot)),
-            Condition::Leaderless => !kernel.topology.node_slots().any(|slot| is_active_leader(kernel, slot)),
-            Condition::TwoLeaders => kernel.metrics.has_multiple_leaders(),
-            Condition::QuorumFollows => kernel.metrics.has_quorum_leader(),
+            Condition::Leader => !facts.running_leaders().is_empty(),
+            Condition::Leaderless => facts.running_leaders().is_empty(),
+            Condition::TwoLeaders => facts.has_rival_claims(),
+            Condition::QuorumFollows => facts.has_followed_leader(),
             Condition::SplitVote => is_split_vote(simulation),
             Condition::Violation => simulation.invariants().iter().any(|status| status.verdict.violation().is_some()),
-            Condition::Working(writes) => is_leader_working(kernel) && kernel.store.stats.accepted >= u64::from(writes),
-            Condition::WriteRejected => kernel.store.stats.rejected > 0,
-            Condition::StoreCorrupted => kernel.store.stats.corrupted > 0,
+            Condition::Working(writes) => {
+                is_leader_working(simulation) && simulation.store().stats.accepted >= u64::from(writes)
+            }
+            Condition::WriteRejected => simulation.store().stats.rejected > 0,
+            Condition::StoreCorrupted => simulation.store().stats.corrupted > 0,
             Condition::Quiet(_) => false,
         }
     }
@@ -74,7 +75,7 @@ impl Condition {
     /// Like `holds`, but also ignores the writes that the store handled up to the time `since`.
     pub(crate) fn holds_since(self, simulation: &dyn Simulation, prior_tenures: usize, since: Option<Micros>) -> bool {
         let has_new_write = |outcomes: &[WriteOutcome]| {
-            let mut writes = simulation.kernel().store.ledger.iter();
+            let mut writes = simulation.store().ledger.iter();
             since.is_none_or(|since| writes.any(|write| write.at > since && outcomes.contains(&write.outcome)))
         };
         self.holds(simulation, prior_tenures)
@@ -91,41 +92,26 @@ impl Condition {
     }
 }
 
-fn is_leader_working(kernel: &Kernel) -> bool {
-    let leader = kernel.resolve(Target::Leader).map(|leader| kernel.topology.slot(leader));
-    leader.is_some_and(|slot| {
-        is_active_leader(kernel, slot)
-            && matches!(kernel.workers[slot].stage, WorkerStage::Processing { finishes: false, .. })
-    })
-}
-
-fn is_live(kernel: &Kernel, slot: usize) -> bool {
-    kernel.statuses[slot] != Status::Down
-}
-
-/// Whether the node is leader and neither crashed nor paused.
-fn is_active_leader(kernel: &Kernel, slot: usize) -> bool {
-    kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Leader
+fn is_leader_working(sim: &dyn Simulation) -> bool {
+    sim.leader()
+        .map(|leader| sim.node(leader))
+        .is_some_and(|leader| leader.is_up() && leader.work().is_about_to_write())
 }
 
 /// Whether the latest term has at least two live candidates, no leader, and too few votes left for a quorum. In
 /// protocols that do not count votes, two competing candidates are enough.
 fn is_split_vote(simulation: &dyn Simulation) -> bool {
-    let kernel = simulation.kernel();
-    let states = &kernel.role_states;
-    let live = || kernel.topology.node_slots().filter(|&slot| is_live(kernel, slot));
-    let latest_term = live().map(|slot| states[slot].term).max().flatten();
-    let with_role = |role| live().filter(move |&slot| states[slot].role == role && states[slot].term == latest_term);
+    let live = || simulation.nodes().filter(|node| !node.is_down());
+    let latest_term = live().filter_map(Node::term).max();
+    let with_role = |role| live().filter(move |node| node.role() == role && node.term() == latest_term);
     with_role(Role::Leader).next().is_none()
         && with_role(Role::Candidate).nth(1).is_some()
-        && !with_role(Role::Candidate).any(|slot| can_win(simulation, slot, latest_term))
+        && !with_role(Role::Candidate).any(|node| can_win(simulation, node.id(), latest_term))
 }
 
 /// Whether the candidate can still reach a quorum. A vote is available if the voter is live, has not rejected the
 /// candidate and has not voted in `term`.
-fn can_win(simulation: &dyn Simulation, slot: usize, term: Option<Term>) -> bool {
-    let kernel = simulation.kernel();
-    let candidate = kernel.topology.process_at(slot);
+fn can_win(simulation: &dyn Simulation, candidate: ProcessId, term: Option<Term>) -> bool {
     let Some(tally) = simulation.inspect(candidate).quorum else { return false };
     if !tally.binding {
         return true;
@@ -138,7 +124,7 @@ fn can_win(simulation: &dyn Simulation, slot: usize, term: Option<Term>) -> bool
         (VoterStatus::Counted, _) => true,
         (_, Some(to)) => to == candidate,
         (VoterStatus::Rejected, None) => false,
-        (VoterStatus::Pending, None) => is_live(kernel, kernel.topology.slot(voter)),
+        (VoterStatus::Pending, None) => !simulation.node(voter).is_down(),
     });
     possible_votes.count() >= usize::from(tally.needed)
 }

@@ -160,11 +160,11 @@ impl Scenario {
 /// Whether `run` uses behavior that has changed since `revision` and that no setting restores.
 pub fn may_differ_from_revision(run: &dyn Simulation, revision: u32) -> bool {
     // Through revision 10, Raft's PreVote checked the candidate's log even if the rule was disabled.
-    let skips_log_check = disabled_rule_ids(run.switches(), run.kernel().disabled_rules)
+    let skips_log_check = disabled_rule_ids(run.switches(), run.disabled_rules())
         .any(|rule| ["no_log_check", "compare_length_only"].contains(&rule));
     let has_pre_vote = |node: ProcessId| {
         field_by_id(run.setting_fields(), "pre_vote")
             .is_some_and(|field| run.setting(node, field.key) == Value::Bool(true))
     };
-    revision <= 10 && skips_log_check && run.kernel().topology.nodes().any(has_pre_vote)
+    revision <= 10 && skips_log_check && run.topology().nodes().any(has_pre_vote)
 }

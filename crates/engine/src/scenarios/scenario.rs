@@ -201,7 +201,7 @@ impl Scenario {
         self.with_correct_fencing()
     }
 
-    /// Creates the simulation, without event history.
+    /// Creates a faster simulation that records no events, outages or elections.
     ///
     /// # Errors
     /// Fails if a value is out of range or refers to something that does not exist.
@@ -210,7 +210,7 @@ impl Scenario {
         self.algorithm.open(self)
     }
 
-    /// Creates the simulation and records its events from the first boot, retaining up to `history_limit` of them.
+    /// Creates the simulation and records its facts and events, retaining the last `history_limit` events.
     ///
     /// # Errors
     /// Fails if a value is out of range or refers to something that does not exist.

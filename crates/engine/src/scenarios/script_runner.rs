@@ -85,7 +85,7 @@ impl ScriptRunner {
 
     /// Injects the action of script entry `index`, schedules the next entry and returns what the action changed.
     pub fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Changes {
-        let tenures = simulation.kernel().metrics.tenures.len();
+        let tenures = simulation.facts().tenures().len();
         let changes = simulation.inject(Initiator::Script, &self.script[index].action);
         if let EntryState::Armed { .. } = self.states[index] {
             self.armed -= 1;

@@ -4,7 +4,7 @@ use super::election_conditions::{could_elect, last_interruption};
 use crate::scenarios::Condition;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::{
-    Changes, ClientRequest, InvariantStatus, Kernel, Micros, RequestOutcome, Simulation, Tenure, Verdict, Violation,
+    Changes, ClientRequest, InvariantStatus, Micros, RequestOutcome, Simulation, Tenure, Verdict, Violation,
     WriteOutcome, check_linearizability,
 };
 
@@ -62,42 +62,42 @@ impl GoalMonitor {
 
     /// Returns true if the goal is reached. Call this after every step.
     pub(crate) fn observe(&mut self, simulation: &dyn Simulation, changes: &Changes) -> bool {
-        let kernel = simulation.kernel();
         match self.goal {
             Goal::Violation => changes.verdicts && reported_violation(simulation).is_some(),
             Goal::Property { id, partitioned } => {
                 let is_wanted = |(status, violation): (&InvariantStatus, Violation)| {
-                    let is_cut = || matches!(violation.processes, [Some(a), Some(b)] if kernel.network.is_cut(a, b));
+                    let is_cut =
+                        || matches!(violation.processes, [Some(a), Some(b)] if simulation.network().is_cut(a, b));
                     status.invariant.id == id && (!partitioned || is_cut())
                 };
                 changes.verdicts && reported_violation(simulation).is_some_and(is_wanted)
             }
-            Goal::LostWrite => changes.leadership && kernel.clients.write_counts().lost > 0,
+            Goal::LostWrite => changes.leadership && simulation.clients().write_counts().lost > 0,
             Goal::StaleRead => {
                 let is_answered = |request: &ClientRequest| matches!(request.outcome, RequestOutcome::Read { .. });
-                let reads = kernel.clients.all().filter(|(_, request)| is_answered(request)).count();
+                let reads = simulation.clients().all().filter(|(_, request)| is_answered(request)).count();
                 std::mem::replace(&mut self.answered_reads, reads) < reads
-                    && !check_linearizability(&kernel.clients).stale_reads.is_empty()
+                    && !check_linearizability(simulation.clients()).stale_reads.is_empty()
             }
-            Goal::TwoWriters => kernel.metrics.has_multiple_leaders() && has_two_writers(kernel),
+            Goal::TwoWriters => simulation.facts().has_rival_claims() && has_two_writers(simulation),
             Goal::Condition(Condition::Quiet(duration)) => {
-                let was_quiet = kernel.now - self.last_change >= duration;
+                let was_quiet = simulation.now() - self.last_change >= duration;
                 if changes.leadership {
-                    self.last_change = kernel.now;
+                    self.last_change = simulation.now();
                 }
                 was_quiet
             }
             Goal::Condition(condition) => condition.holds(simulation, 0),
             Goal::LeaderlessFor(_) => {
-                let lasted = self.deadline().is_some_and(|deadline| kernel.now >= deadline);
+                let lasted = self.deadline().is_some_and(|deadline| simulation.now() >= deadline);
                 let is_leaderless = Condition::Leaderless.holds(simulation, 0) && could_elect(simulation);
-                let since = || self.leaderless_since.unwrap_or(kernel.now).max(last_interruption(simulation));
+                let since = || self.leaderless_since.unwrap_or(simulation.now()).max(last_interruption(simulation));
                 self.leaderless_since = is_leaderless.then(since);
                 lasted
             }
             Goal::SplitVotes(count) => {
                 if Condition::SplitVote.holds(simulation, 0) {
-                    let term = kernel.role_states.iter().map(|role_state| role_state.term).max().flatten();
+                    let term = simulation.facts().highest_term();
                     if self.split_votes.1 == 0 || self.split_votes.0 != term {
                         self.split_votes = (term, self.split_votes.1 + 1);
                     }
@@ -117,10 +117,10 @@ pub fn reported_violation(simulation: &dyn Simulation) -> Option<(&InvariantStat
     })
 }
 
-fn has_two_writers(kernel: &Kernel) -> bool {
-    let open_tenures: Vec<&Tenure> = kernel.metrics.tenures.iter().filter(|tenure| tenure.until.is_none()).collect();
+fn has_two_writers(sim: &dyn Simulation) -> bool {
+    let open_tenures: Vec<&Tenure> = sim.facts().open_tenures().collect();
     let wrote = |tenure: &Tenure, since: Micros| {
-        let rows = kernel.store.ledger.iter().rev().take_while(|row| row.at >= since);
+        let rows = sim.store().ledger.iter().rev().take_while(|row| row.at >= since);
         rows.filter(|row| row.outcome != WriteOutcome::Rejected).any(|row| row.writer == tenure.process)
     };
     open_tenures.iter().enumerate().any(|(index, one)| {

@@ -33,7 +33,7 @@ pub(super) fn pick_victim(kernel: &Kernel, rng: &mut Pcg) -> Option<ProcessId> {
 
 /// Randomly returns either all running leaders or just one, which falls back to any running node if there is no leader.
 pub(super) fn pick_leaders(kernel: &Kernel, rng: &mut Pcg) -> Vec<ProcessId> {
-    let is_leader = |node| running_role(kernel, node) == Some(Role::Leader);
+    let is_leader = |node| kernel.leadership.running().contains(node);
     if rng.bernoulli(500_000) {
         return kernel.topology.nodes().filter(|&process| is_leader(process)).collect();
     }

@@ -6,7 +6,7 @@ use super::cluster::term_and_role::{Role, RoleState};
 use super::dirty_flags::Changes;
 use super::event::{Event, EventId, EventKind};
 use super::event_queue::EventQueue;
-use super::facts::Facts;
+use super::facts::{Leadership, RecordedFacts};
 use super::fencing::workload::LeaderWorker;
 use super::history::History;
 use super::network::delay_and_loss::Network;
@@ -17,15 +17,15 @@ use super::service_placement::MemberFaults;
 use super::time::{END_OF_TIME, Micros};
 use super::timers::Timers;
 use super::{
-    ClientHistory, ClusterLabels, DiskConfig, Flight, Members, MessageCounts, Metrics, NetworkConfig, NodeSet,
-    PauseConfig, ProcessId, STORE_KINDS, Status, Store, StoreMessage, Topology, WorkloadConfig,
+    ClientHistory, ClusterLabels, DiskConfig, Flight, Members, MessageCounts, NetworkConfig, NodeSet, PauseConfig,
+    ProcessId, STORE_KINDS, Status, Store, StoreMessage, Topology, WorkloadConfig,
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// The simulator's bookkeeping for one process, apart from its protocol state.
 #[derive(Clone, Debug)]
-pub struct ProcessRuntime {
+pub(crate) struct ProcessRuntime {
     pub incarnation: u32,
     pub write_count: u32,
     pub protocol_rng: Pcg,
@@ -52,7 +52,7 @@ pub struct ProcessRuntime {
 }
 
 #[derive(Clone, Debug)]
-pub struct Kernel {
+pub(crate) struct Kernel {
     pub topology: Topology,
     pub labels: Arc<ClusterLabels>,
     pub(super) member_faults: MemberFaults,
@@ -71,9 +71,9 @@ pub struct Kernel {
     pub runtimes: Vec<ProcessRuntime>,
     pub statuses: Vec<Status>,
     pub role_states: Vec<RoleState>,
-    pub metrics: Metrics,
+    pub leadership: Leadership,
     pub history: History,
-    pub facts: Facts,
+    pub facts: RecordedFacts,
     pub flights: Vec<Flight>,
     pub recently_lost: VecDeque<Flight>,
     pub counts_by_kind: Vec<MessageCounts>,
@@ -122,9 +122,9 @@ impl Kernel {
             runtimes: Vec::new(),
             statuses: Vec::new(),
             role_states: Vec::new(),
-            metrics: Metrics::default(),
+            leadership: Leadership::default(),
             history: History::new(0),
-            facts: Facts::default(),
+            facts: RecordedFacts::default(),
             flights: Vec::new(),
             recently_lost: VecDeque::new(),
             counts_by_kind: vec![MessageCounts::default(); kinds + STORE_KINDS.len()],
@@ -190,10 +190,10 @@ impl Kernel {
         self.store_payloads.clear();
         self.role_states.clear();
         self.role_states.resize(topology.slot_count(), RoleState::default());
-        self.metrics.reset();
+        self.leadership.reset();
         self.history = History::new(self.history.capacity());
         if self.history.is_enabled() {
-            self.facts = Facts::default();
+            self.facts = RecordedFacts::default();
             self.facts.availability.begin();
         }
         self.flights.clear();
@@ -237,15 +237,13 @@ impl Kernel {
         self.statuses[slot] == Status::Up || self.runtimes[slot].is_agent_frozen
     }
 
-    /// The running or paused nodes that consider themselves leader, unless they have suspended their work.
-    pub fn leaders(&self) -> NodeSet {
-        let leads = |&slot: &usize| self.role_states[slot].role == Role::Leader && !self.runtimes[slot].suspends_work;
-        self.topology.node_slots().filter(leads).map(|slot| self.topology.process_at(slot)).collect()
+    pub fn has_terms(&self) -> bool {
+        self.has_fencing_tokens || self.topology.servers > 0
     }
 
     /// The running nodes that `node` can exchange messages with, including itself. Empty if it isn't running.
     pub fn connected_nodes(&self, node: ProcessId) -> NodeSet {
-        let is_linked = |other| !self.network.is_cut(node, other) && !self.network.is_cut(other, node);
+        let is_linked = |other| self.network.is_linked(node, other);
         self.topology.nodes().filter(|&other| self.is_up(node) && self.is_up(other) && is_linked(other)).collect()
     }
 

@@ -1,8 +1,8 @@
 //! A deterministic discrete-event simulator with a clock, seeded RNGs, a network and fault injection. It contains no
 //! election logic.
 //!
-//! Each algorithm implements `Protocol`, `World` runs one instance of it per process, and `Simulation` is the
-//! type-erased interface to a world.
+//! Each algorithm implements [`Protocol`](protocol::Protocol), and [`World`] runs one instance of it per process.
+//! Everything else drives and reads a run through [`Simulation`].
 
 mod checks;
 mod clock_drift;
@@ -24,6 +24,7 @@ pub mod legend;
 pub mod network;
 mod note;
 pub mod protocol;
+mod read;
 mod replica;
 mod replication;
 mod request;
@@ -39,13 +40,14 @@ mod world;
 pub use checks::client_history::{ClientHistory, ClientRequest, RequestOutcome};
 pub(crate) use checks::client_history::{WriteCounts, WriteDigest};
 pub use checks::invariants::{Invariant, InvariantChecker, InvariantStatus, Verdict, Verdicts, Violation, WorldView};
-pub use checks::leadership_metrics::{Metrics, Status, Tenure};
 pub use checks::linearizability::{LinearizabilityReport, StaleRead, check_linearizability};
 pub use cluster::labels::{ClusterLabels, MAX_SERVICE_MEMBERS, Region};
 pub use cluster::membership::{Members, MembershipChange};
 pub use cluster::node_ids::{MAX_NODE_ID, NodeIds};
 pub use cluster::node_set::NodeSet;
 pub use cluster::process_id::{MAX_NODES, ProcessId, Topology};
+pub use cluster::status::Status;
+pub use cluster::term_and_role::{Role, Term};
 pub use config::data_value::DataValue;
 pub(crate) use config::settings::Relevance;
 pub use config::settings::{
@@ -56,6 +58,7 @@ pub use coordination::CoordinationState;
 pub use dirty_flags::Changes;
 pub use effects::{Effect, EffectOf, Effects};
 pub use event::{Event, EventId, EventKind, LossReason, MessageRef};
+pub use facts::Tenure;
 pub use faults::random_pauses::PauseConfig;
 pub use faults::slow_disk::{DISK_LATENCY_RANGE, DiskConfig};
 pub use faults::{Fault, Initiator, LinkConfig, MessageId, MessageSelector, ResumeOrder, SettingScope, Target};
@@ -63,22 +66,23 @@ pub use fencing::leader_writes::{FIRST_STORE_KIND, STORE_KINDS, is_store_rejecti
 pub use fencing::store::config::{FENCING_MODE_IDS, FencingMode, JOB_IDS, Job, StoreConfig};
 pub use fencing::store::{Conflict, LedgerEntry, Store, StoreMessage, WriteOutcome, WriteStats};
 pub use fencing::workload::{WorkerStage, WorkloadConfig};
-pub use history::{Action, DEFAULT_CAPACITY};
+pub use history::{Action, DEFAULT_CAPACITY, History};
 pub use inspection::{
     AcceptorState, CastVote, DisplayValue, Inspect, Inspection, InspectorRow, LogCell, LogEnd, QuorumCount, QuorumKind,
     RingPosition, ServerRank, SubtitleKind, TimerProgress, VoterStatus,
 };
-pub use kernel::Kernel;
-pub use network::delay_and_loss::{NetworkConfig, links_between};
+pub(crate) use kernel::Kernel;
+pub use network::delay_and_loss::{Network, NetworkConfig, links_between};
 pub use network::in_flight::{Flight, FlightState, MessageCounts};
 pub use note::{Note, NoteKind};
+pub use read::{DiskState, LastStep, Node, Work};
 pub use replica::{LogEntry, LogKind, Replica, VoterChange};
 pub use replication::{DatabaseReplica, Exclusion, Promotion, Replication};
 pub use request::{AdminCommand, ELECTION_ONLY_REASONS, Request, RequestId, Response, ShortText};
 pub use rng::Pcg;
 pub(crate) use rng::{StreamKind, process_stream};
 pub use rule::{Reason, Rule};
-pub use service_placement::ServiceQuorum;
+pub use service_placement::{RegionState, ServiceQuorum};
 pub use simulation::Simulation;
 pub use sort::sort_by_key;
 pub use time::{END_OF_TIME, HOUR, MILLISECOND, MINUTE, Micros, SECOND};

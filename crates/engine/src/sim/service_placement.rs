@@ -46,6 +46,17 @@ impl ServiceQuorum {
     }
 }
 
+/// The current condition of a region.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct RegionState {
+    /// Whether all its nodes and its members of the service have crashed.
+    pub is_down: bool,
+    /// Whether no link joins it to a node outside it. False if there is no such node.
+    pub is_cut_off: bool,
+    /// Whether its nodes reach a majority of the service. False if no region contains a member.
+    pub reaches_service: bool,
+}
+
 impl Kernel {
     /// The number of the service's members. 0 if no region contains one.
     pub fn service_size(&self) -> u8 {
@@ -76,26 +87,28 @@ impl Kernel {
             || self.topology.processes().any(|process| !self.is_up(process))
     }
 
-    pub fn is_region_down(&self, region: &Region) -> bool {
+    pub fn region_state(&self, region: &Region) -> RegionState {
+        RegionState {
+            is_down: self.is_region_down(region),
+            is_cut_off: self.is_region_cut_off(region),
+            reaches_service: region.nodes.nodes().any(|node| self.reaches_service_majority(node)),
+        }
+    }
+
+    fn is_region_down(&self, region: &Region) -> bool {
         let is_down = |process| self.statuses[self.topology.slot(process)] == Status::Down;
         let has_servers = self.topology.servers > 1;
         region.nodes.nodes().all(is_down)
             && region.servers().all(|one| if has_servers { is_down(one) } else { !self.is_member_up(one) })
     }
 
-    /// Whether no link joins the region to a node outside it. False if there is no such node.
-    pub fn is_region_cut_off(&self, region: &Region) -> bool {
+    fn is_region_cut_off(&self, region: &Region) -> bool {
         let outside = NodeSet::up_to(self.topology.nodes) - region.nodes;
         let is_cut_off = |other| match region.nodes.is_empty() {
             true => region.servers().all(|member| !self.is_linked_to_member(other, member)),
             false => region.nodes.nodes().all(|one| self.network.is_cut(one, other) && self.network.is_cut(other, one)),
         };
         !outside.is_empty() && outside.nodes().all(is_cut_off)
-    }
-
-    /// Whether a region's nodes reach a majority of the service. False if no region contains a member.
-    pub fn is_region_with_service(&self, region: &Region) -> bool {
-        region.nodes.nodes().any(|node| self.reaches_service_majority(node))
     }
 
     /// Whether `node` reaches a member that is part of a majority.

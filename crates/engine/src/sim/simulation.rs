@@ -2,7 +2,6 @@
 
 use super::dirty_flags::Changes;
 use super::event::EventId;
-use super::facts::Facts;
 use super::faults::{Fault, Initiator};
 use super::history::History;
 use super::inspection::Inspection;
@@ -13,11 +12,22 @@ use super::protocol::ElectionRequirements;
 use super::time::Micros;
 use super::{DisableableRule, Field, InvariantStatus, Members, NodeSet, ProcessId, Replication, Value};
 
-/// A simulated cluster running any protocol: the object-safe interface to `World` that the player, the web app, the lab
-/// and the CLI use.
-pub trait Simulation: std::any::Any {
-    /// The protocol-independent state, such as the clock, network, roles and metrics.
+/// Keeps the kernel private to the engine.
+pub(crate) trait HasKernel {
     fn kernel(&self) -> &Kernel;
+    fn history_mut(&mut self) -> &mut History;
+}
+
+/// A simulated cluster that runs any algorithm.
+///
+/// The trait's own methods drive the run and ask the algorithm about itself. The methods that read the run are under
+/// [Implementations](#implementations). Start with [`node`](#method.node), [`facts`](#method.facts) and
+/// [`messages_in_flight`](#method.messages_in_flight).
+///
+/// A simulation doesn't run its scenario's script. A [`Player`](crate::playback::player::Player) does.
+#[expect(private_bounds, reason = "other crates can neither reach the kernel nor implement this trait")]
+pub trait Simulation: std::any::Any + HasKernel {
+    /// When the next message, timer or disk write is due. `None` if the cluster is idle for good.
     fn next_event_at(&self) -> Option<Micros>;
     /// Processes the next scheduled event, if there is one.
     fn step(&mut self) -> Changes;
@@ -25,18 +35,22 @@ pub trait Simulation: std::any::Any {
     fn run_until(&mut self, until: Micros) -> Changes;
     /// Advances the clock without processing events. No event may be due before `until`.
     fn advance_to(&mut self, until: Micros);
-    /// Applies a fault or another action, such as a crash or a heal, at the current time.
+    /// Applies a fault or another action, such as a crash or a heal, at the current time. If it can't be applied, as
+    /// when no node fits its target, the history records an [`ActionFailed`](super::EventKind::ActionFailed) event.
     fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes;
     /// A snapshot of one process for display.
     fn inspect(&self, process: ProcessId) -> Inspection;
+    /// The algorithm's safety properties, each with its current verdict.
     fn invariants(&self) -> &[InvariantStatus];
     /// The replicas and their promotions, if the nodes are a replicated database.
     fn replication(&self) -> Option<Replication<'_>>;
     /// Whether a leader needs the support of a majority of the nodes.
     fn requires_majority(&self) -> bool;
+    /// The algorithm's kinds of message. A message's `kind` is a position in this list.
     fn message_kinds(&self) -> &'static [MessageKind];
     /// The symbols that the stage's legend explains.
     fn legend(&self) -> Vec<LegendItem>;
+    /// The IDs of the algorithm's timers.
     fn timer_names(&self) -> &'static [&'static str];
     /// IDs of the timers that fire regularly in normal operation.
     fn routine_timers(&self) -> &'static [&'static str];
@@ -45,6 +59,7 @@ pub trait Simulation: std::any::Any {
     /// Text that a user's script produced. The ID is in a `Note`, or is the last number of a `Violation` or a message's
     /// `FieldValues`. Always `None` for a built-in algorithm. The text has no control characters, but is untrusted.
     fn text(&self, id: u64) -> Option<String>;
+    /// The algorithm's settings.
     fn setting_fields(&self) -> &'static [Field];
     /// The protocol rules that a user can disable to see why they are needed.
     fn switches(&self) -> &'static [DisableableRule];
@@ -54,7 +69,7 @@ pub trait Simulation: std::any::Any {
     fn election_requirements(&self, process: ProcessId) -> ElectionRequirements;
     /// Whether the `available` nodes are enough to elect a leader, according to `process`. True if it has crashed.
     fn has_election_quorum(&self, process: ProcessId, available: NodeSet) -> bool;
-    /// The membership that `node` goes by. After a forced recovery, it can differ from `Kernel::members` for good.
+    /// The membership that `node` goes by. After a forced recovery, it can differ from [`members`](#method.members) for good.
     fn members_of(&self, node: ProcessId) -> Members;
     /// Whether `nodes` are a quorum for `leader`, by its own membership if it keeps one.
     fn is_quorum(&self, leader: ProcessId, nodes: NodeSet) -> bool;
@@ -65,7 +80,6 @@ pub trait Simulation: std::any::Any {
     fn enable_history(&mut self, capacity: usize);
     /// Turns invariant checking on or off. It is on by default.
     fn set_invariant_checks(&mut self, enabled: bool);
-    fn history_mut(&mut self) -> &mut History;
     /// Clones the simulation without its event history.
     fn checkpoint(&mut self) -> Box<dyn Simulation>;
     /// Continues the run with a new seed. Does nothing for a built-in protocol without rules that can be disabled.
@@ -73,12 +87,9 @@ pub trait Simulation: std::any::Any {
     /// Restarts the run with a new seed, reusing allocations.
     fn restart(&mut self, seed: u64);
 
+    /// The latest events, and every action that was injected.
     fn history(&self) -> &History {
         &self.kernel().history
-    }
-    /// What has happened in the run so far. Kept up to date only while the history is enabled.
-    fn facts(&self) -> &Facts {
-        &self.kernel().facts
     }
     /// Whether the nodes themselves form quorums, rather than relying on a service or on no quorum at all.
     fn has_node_quorums(&self) -> bool {
@@ -88,9 +99,11 @@ pub trait Simulation: std::any::Any {
     fn elects_leader(&self) -> bool {
         !self.has_node_quorums() || self.election_requirements(ProcessId::Node(1)).may_lead
     }
+    /// The simulated time, in microseconds since the start of the run.
     fn now(&self) -> Micros {
         self.kernel().now
     }
+    /// The number of events so far, which is also the ID of the next one.
     fn event_count(&self) -> EventId {
         self.kernel().event_count
     }

@@ -234,7 +234,7 @@ fn run_random_faults(nodes: u8, seed: u64, settings: KafkaSettings) {
     chaos.assert_no_violations();
     chaos.recover(60 * SECOND);
     chaos.assert_no_violations();
-    assert!(chaos.world.kernel().metrics.has_quorum_leader(), "no leader after recovery");
+    assert!(chaos.world.sim().facts().has_followed_leader(), "no leader after recovery");
 }
 
 mod long {

@@ -237,7 +237,7 @@ fn run_random_faults(seed: u64, settings: LeaseSettings, allowed: AllowedFaults,
     chaos.report("lease");
     chaos.assert_no_violations();
     chaos.recover(120 * SECOND);
-    assert!(chaos.world.kernel().metrics.has_quorum_leader());
+    assert!(chaos.world.sim().facts().has_followed_leader());
 }
 
 #[test]

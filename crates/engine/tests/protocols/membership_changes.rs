@@ -118,20 +118,20 @@ fn run_random_changes<P: Protocol>(mut config: WorldConfig<P>, seed: u64, waits_
             7 => Fault::ChangeMember(MembershipChange::Remove, node, Target::Leader),
             _ => Fault::SetVoters(MembershipChange::Replace, nodes, Target::Leader),
         };
-        let before = chaos.world.kernel().members;
+        let before = chaos.world.sim().members();
         chaos.world.inject(Initiator::Script, &change);
         if waits_for_commit {
             chaos.world.run_until(chaos.world.now() + 100 * MILLISECOND);
         }
-        changes += u32::from(before != chaos.world.kernel().members);
+        changes += u32::from(before != chaos.world.sim().members());
         chaos.assert_no_violations();
     }
     assert!(changes > 40, "only {changes} changes with seed {seed}");
     chaos.recover(60 * SECOND);
     // A server that is unaware of its removal can keep deposing leaders, so require a leader only at some point.
     let deadline = chaos.world.now() + 60 * SECOND;
-    while !chaos.world.kernel().metrics.has_quorum_leader() {
-        assert!(chaos.world.now() < deadline, "seed {seed}: no leader among {:?}", chaos.world.kernel().members);
+    while !chaos.world.sim().facts().has_followed_leader() {
+        assert!(chaos.world.now() < deadline, "seed {seed}: no leader among {:?}", chaos.world.sim().members());
         chaos.world.step();
     }
     chaos.assert_no_violations();

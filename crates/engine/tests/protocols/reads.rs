@@ -138,13 +138,13 @@ fn reads_under_leases(seed: u64, drift_ppm: i32) -> (usize, usize) {
     chaos.mean_interval = 100 * MILLISECOND;
     for round in 1..=60 {
         chaos.run(round * 200);
-        let leader = chaos.world.kernel().resolve(Target::Leader);
+        let leader = chaos.world.sim().leader();
         for node in [1, 2, 3].map(ProcessId::Node) {
             let rate = if Some(node) == leader { -drift_ppm } else { drift_ppm };
             chaos.world.inject(Initiator::Script, &Fault::Drift(Target::Process(node), rate));
         }
     }
-    let clients = &chaos.world.kernel().clients;
+    let clients = chaos.world.sim().clients();
     let answered = clients.all().filter(|(_, request)| matches!(request.outcome, RequestOutcome::Read { .. })).count();
     (answered, check_linearizability(clients).stale_reads.len())
 }

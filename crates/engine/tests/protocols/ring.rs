@@ -62,7 +62,7 @@ fn single_node_elects_itself_without_messages() {
     let mut cluster = TestCluster::<Ring>::new(1, RingSettings::default());
     cluster.run_for(5 * SECOND);
     assert_eq!(cluster.leaders(), [n(1)]);
-    assert!(cluster.world.kernel().counts_by_kind.iter().all(|tally| tally.sent == 0));
+    assert_eq!(cluster.world.sim().total_message_counts().sent, 0);
 }
 
 #[test]
@@ -151,10 +151,9 @@ fn ring_converges_after_any_faults() {
 fn builtin_scenarios_match_their_descriptions() {
     let run_builtin = |id: &str, until| {
         let mut run = ScenarioRun::builtin(id);
-        let kernel = run.run_until(until).sim.kernel();
-        let followed: Vec<_> =
-            kernel.role_states[..usize::from(kernel.topology.nodes)].iter().map(|state| state.leader).collect();
-        (kernel.message_counts(0).sent, followed)
+        let sim = run.run_until(until).sim.as_ref();
+        let followed: Vec<_> = sim.nodes().map(|node| node.known_leader()).collect();
+        (sim.message_counts(0).sent, followed)
     };
     assert_eq!(run_builtin("ring-dead-neighbour", 12 * SECOND).1, [Some(n(4)); 5]);
     let (ids, followed) = run_builtin("ring-against-the-numbers", SECOND);

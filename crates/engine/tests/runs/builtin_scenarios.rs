@@ -159,7 +159,7 @@ fn minority_write_is_truncated_and_majority_write_survives() {
     let mut run = ScenarioRun::builtin("raft-stale-leader");
     run.run_until(ms(4_999));
     assert_eq!(run.leaders().len(), 2, "both sides have a leader");
-    assert!(run.sim.kernel().metrics.multi_leader > SECOND);
+    assert!(run.sim.facts().time_with_rival_claims() > SECOND);
     assert!(run.log_terms(n(1)).len() as u64 > run.commit_index(n(1)));
     run.run_until(7 * SECOND);
     assert_eq!(run.leaders().len(), 1);
@@ -242,13 +242,13 @@ fn two_of_four_nodes_cannot_elect_a_leader() {
     assert_eq!(leaders, 1);
     run.run_until(ms(3_999));
     assert_eq!(run.tenures().len(), leaders, "no leader was elected during the partition");
-    assert!(!run.sim.kernel().metrics.has_quorum_leader());
+    assert!(!run.sim.facts().has_followed_leader());
     run.run_until(6 * SECOND - 1);
-    assert!(run.sim.kernel().metrics.has_quorum_leader());
+    assert!(run.sim.facts().has_followed_leader());
     run.run_until(8 * SECOND - 1);
-    assert!(run.sim.kernel().metrics.has_quorum_leader(), "three of four nodes are a quorum");
+    assert!(run.sim.facts().has_followed_leader(), "three of four nodes are a quorum");
     run.run_until(15 * SECOND);
-    assert!(!run.sim.kernel().metrics.has_quorum_leader(), "two of four nodes are not a quorum");
+    assert!(!run.sim.facts().has_followed_leader(), "two of four nodes are not a quorum");
 }
 
 #[test]
@@ -266,7 +266,7 @@ fn cluster_grows_from_three_to_five_and_tolerates_two_crashes() {
 #[test]
 fn crashed_server_is_replaced_through_joint_consensus() {
     let mut run = ScenarioRun::builtin("raft-members-replaced");
-    let is_joint = |sim: &dyn Simulation| !sim.kernel().members.outgoing_voters.is_empty();
+    let is_joint = |sim: &dyn Simulation| !sim.members().outgoing_voters.is_empty();
     assert!(run.ever_holds(ms(4_400), is_joint));
     assert_eq!(run.members().voters, [1, 2, 4].map(n).into_iter().collect());
     run.run_until(8 * SECOND);
@@ -335,10 +335,10 @@ fn joint_consensus_blocks_both_sides_until_the_partition_heals() {
 
 #[test]
 fn local_reads_and_lease_reads_can_be_stale() {
-    let stale_reads = |run: &ScenarioRun| check_linearizability(&run.sim.kernel().clients).stale_reads.len();
+    let stale_reads = |run: &ScenarioRun| check_linearizability(run.sim.clients()).stale_reads.len();
     let mut run = ScenarioRun::builtin("raft-stale-read");
     run.run_until(10 * SECOND);
-    assert_eq!((stale_reads(&run), run.sim.kernel().clients.count()), (1, 4), "the second read is not stale");
+    assert_eq!((stale_reads(&run), run.sim.clients().count()), (1, 4), "the second read is not stale");
     let mut run = ScenarioRun::builtin("raft-slow-lease");
     run.run_until(10 * SECOND);
     assert_eq!(stale_reads(&run), 1);

@@ -3,7 +3,7 @@
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::facts::{Election, Fate, StepDownCause, Writes};
+use conclave_engine::sim::facts::{Election, Fate, StepDownCause};
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{
     Event, EventKind, Fault, Initiator, MILLISECOND, Micros, NodeSet, Note, Pcg, ProcessId, RequestOutcome,
@@ -15,7 +15,7 @@ const SEEDS: u64 = 12;
 const ACTIONS: usize = 80;
 
 fn random_action(sim: &dyn Simulation, rng: &mut Pcg) -> Fault {
-    let topology = sim.kernel().topology;
+    let topology = sim.topology();
     let mut pick =
         || Target::Process(topology.process_at(rng.between(0, topology.process_count() as u64 - 1) as usize));
     let (one, other) = (pick(), pick());
@@ -34,7 +34,7 @@ fn random_action(sim: &dyn Simulation, rng: &mut Pcg) -> Fault {
 }
 
 /// Calls `observe` after each step and action.
-fn play(
+pub fn play(
     algorithm: Algorithm,
     seed: u64,
     capacity: usize,
@@ -53,7 +53,7 @@ fn play(
         sim.advance_to(until);
         let mut actions = vec![random_action(sim.as_ref(), &mut rng)];
         if actions[0] == Fault::Heal {
-            let processes = sim.kernel().topology.all().map(Target::Process);
+            let processes = sim.topology().all().map(Target::Process);
             actions.extend(processes.flat_map(|one| [Fault::Restart(one), Fault::Resume(one, ResumeOrder::Random)]));
         }
         for action in actions {
@@ -67,7 +67,7 @@ fn play(
 const WHOLE_HISTORY: usize = 1 << 22;
 
 /// Runs `check` with each algorithm and seed. It returns how many cases it found, and some must occur in `expected` algorithms.
-fn for_each_run(expected: usize, check: impl Fn(Algorithm, u64, &str) -> usize) {
+pub fn for_each_run(expected: usize, check: impl Fn(Algorithm, u64, &str) -> usize) {
     let has_cases = |&algorithm: &Algorithm| {
         (1..=SEEDS).map(|seed| check(algorithm, seed, &format!("{}, seed {seed}", algorithm.id()))).sum::<usize>() >= 10
     };
@@ -97,14 +97,14 @@ impl Cluster {
     }
 
     fn is_available(&self, sim: &dyn Simulation) -> bool {
-        let network = &sim.kernel().network;
+        let network = sim.network();
         self.leaders().nodes().filter(|leader| !self.paused.contains(leader)).any(|leader| {
             let followers = self.roles.iter().filter(|&(&node, state)| {
                 let is_reached =
                     !self.paused.contains(&node) && !network.is_cut(leader, node) && !network.is_cut(node, leader);
                 is_reached && state.leader == Some(leader) && state.term == self.roles[&leader].term
             });
-            !sim.has_node_quorums() || followers.count() >= sim.kernel().topology.quorum()
+            !sim.has_node_quorums() || followers.count() >= sim.topology().quorum()
         })
     }
 }
@@ -123,7 +123,7 @@ fn an_election_ends_at_its_first_win() {
             }
             cluster.apply(event);
         }
-        let elections = || sim.facts().elections.all();
+        let elections = || sim.facts().elections().all();
         let reported: Vec<_> = elections().filter_map(|one| Some((one.winner?.node, one.decided_at?))).collect();
         assert_eq!(reported, wins, "{run}");
         for election in elections() {
@@ -151,7 +151,7 @@ fn votes_and_refusals_are_those_in_the_events() {
             }
         }
         let mut refusals = 0;
-        for one in sim.facts().candidacies.recent().iter().filter(|one| one.asks_for.is_some()) {
+        for one in sim.facts().candidacies().recent().iter().filter(|one| one.asks_for.is_some()) {
             let term = one.proposed_term().expect("a term").number;
             let given = answers.iter().filter(|answer| (answer.0, answer.1) == (one.node, term));
             let granted = one.granted.nodes().map(|voter| (voter, None));
@@ -161,8 +161,8 @@ fn votes_and_refusals_are_those_in_the_events() {
             assert_eq!(one.votes - one.granted, one.node.into(), "{run}: {one:?}");
             refusals += one.refusals.len();
         }
-        for winner in sim.facts().elections.all().filter_map(|election| election.winner).filter(|_| refusals > 0) {
-            assert!(sim.kernel().members.is_majority(winner.votes), "{run}: {winner:?}");
+        for winner in sim.facts().elections().all().filter_map(|election| election.winner).filter(|_| refusals > 0) {
+            assert!(sim.members().is_majority(winner.votes), "{run}: {winner:?}");
         }
         refusals
     });
@@ -177,7 +177,7 @@ fn a_vote_counts_toward_the_election_that_asked_for_it() {
             _ => return 0,
         };
         let sim = play(algorithm, seed, 1, |_| {});
-        let elections = || sim.facts().elections.all();
+        let elections = || sim.facts().elections().all();
         let count = |election: &Election, id| election.messages.iter().find(|one| one.0 == id).map_or(0, |one| one.1);
         for election in elections() {
             let votes = election.winner.map_or(0, |winner| winner.votes.len() as u64 - 1);
@@ -185,7 +185,7 @@ fn a_vote_counts_toward_the_election_that_asked_for_it() {
         }
         for (number, kind) in (0..).zip(sim.message_kinds()).filter(|(_, kind)| [request, reply].contains(&kind.id)) {
             let total: u64 = elections().map(|election| count(election, kind.id)).sum();
-            assert_eq!(total, sim.kernel().message_counts(number).sent, "{run}: {}", kind.id);
+            assert_eq!(total, sim.message_counts(number).sent, "{run}: {}", kind.id);
         }
         elections().count()
     });
@@ -195,9 +195,9 @@ fn a_vote_counts_toward_the_election_that_asked_for_it() {
 fn only_a_served_client_divides_an_outage() {
     for_each_run(8, |algorithm, seed, run| {
         let sim = play(algorithm, seed, 1, |_| {});
-        let outages = sim.facts().availability.outages.all();
+        let outages = sim.facts().outage_periods().all();
         for pair in outages.windows(2).filter(|pair| pair[0].until == Some(pair[1].from)) {
-            let mut responses = sim.kernel().clients.all().filter_map(|(_, request)| request.completed);
+            let mut responses = sim.clients().all().filter_map(|(_, request)| request.completed);
             assert!(responses.any(|(at, _)| at == pair[1].from), "{run}: {pair:?}");
         }
         outages.len()
@@ -212,13 +212,12 @@ fn outages_and_overlaps_follow_their_definitions() {
             (next..sim.event_count()).filter_map(|id| sim.history().event(id)).for_each(|event| cluster.apply(event));
             downtime += if was_available { 0 } else { sim.now() - time };
             (next, time, was_available) = (sim.event_count(), sim.now(), cluster.is_available(sim));
-            let availability = &sim.facts().availability;
-            assert_eq!(availability.outages.is_ongoing(), !was_available, "{run} at {time}");
-            assert_eq!(availability.overlaps.is_ongoing(), cluster.leaders().len() > 1, "{run} at {time}");
+            assert_eq!(sim.facts().outage_periods().is_ongoing(), !was_available, "{run} at {time}");
+            assert_eq!(sim.facts().overlaps().is_ongoing(), cluster.leaders().len() > 1, "{run} at {time}");
         });
-        let outages = &sim.facts().availability.outages;
+        let outages = sim.facts().outage_periods();
         assert_eq!(outages.total_between(0, time / 2) + outages.total_between(time / 2, time), downtime, "{run}");
-        for (_, request) in sim.kernel().clients.all() {
+        for (_, request) in sim.clients().all() {
             let (RequestOutcome::Written { .. }, Some((committed, _))) = (request.outcome, request.completed) else {
                 continue;
             };
@@ -237,7 +236,7 @@ fn a_committed_write_is_never_later_uncommitted() {
             if std::mem::replace(&mut actions, sim.history().actions.len()) == actions {
                 return;
             }
-            let writes = Writes::of(sim);
+            let writes = sim.facts().writes();
             for write in writes.requests {
                 if write.fate == Fate::Committed || matches!(write.outcome, RequestOutcome::Written { .. }) {
                     committed.insert(write.value);
@@ -249,12 +248,12 @@ fn a_committed_write_is_never_later_uncommitted() {
         };
         let mut sim = play(algorithm, seed, 1, &mut check);
         for fault in [Fault::Crash, Fault::Wipe] {
-            for node in sim.kernel().topology.nodes() {
+            for node in sim.topology().nodes() {
                 sim.inject(Initiator::Script, &fault(Target::Process(node)));
                 check(sim.as_ref());
             }
         }
-        assert!(Writes::of(sim.as_ref()).requests.iter().all(|write| write.fate != Fate::Committed), "{run}");
+        assert!(sim.facts().writes().requests.iter().all(|write| write.fate != Fate::Committed), "{run}");
         committed.len()
     });
 }
@@ -307,15 +306,23 @@ fn every_step_down_has_the_cause_that_the_events_show() {
             };
             assert!(agrees, "{run}: {step_down:?} after {trigger:?}");
         }
-        sim.facts().step_downs.len()
+        sim.facts().step_downs().len()
     });
+}
+
+fn recorded_facts(sim: &dyn Simulation) -> String {
+    let facts = sim.facts();
+    let outages: Vec<_> = facts.outages().collect();
+    let periods = [facts.outage_periods(), facts.periods_without_majority(), facts.overlaps(), facts.store_outages()];
+    let elections = (facts.elections(), facts.candidacies(), facts.step_downs());
+    format!("{outages:?} {periods:?} {elections:?} {:?} {:?}", facts.commits(), facts.violations())
 }
 
 #[test]
 fn facts_need_a_history_but_not_a_long_one() {
     for algorithm in Algorithm::all() {
         let [none, short, whole] = [0, 1, WHOLE_HISTORY].map(|capacity| play(algorithm, 1, capacity, |_| {}));
-        assert_eq!(format!("{:?}", short.facts()), format!("{:?}", whole.facts()));
-        assert_eq!((none.facts().elections.all().count(), none.event_count()), (0, whole.event_count()));
+        assert_eq!(recorded_facts(short.as_ref()), recorded_facts(whole.as_ref()));
+        assert_eq!((none.facts().elections().all().count(), none.event_count()), (0, whole.event_count()));
     }
 }

@@ -14,7 +14,7 @@ const FRAME: Micros = 16 * MILLISECOND;
 const POLL_INTERVAL: Micros = 240 * MILLISECOND;
 
 fn roles(player: &Player) -> Vec<Role> {
-    player.sim().kernel().role_states.iter().map(|role_state| role_state.role).collect()
+    player.sim().nodes().map(|node| node.role()).collect()
 }
 
 /// Returns the wall time until any node changes its role, and whether fast-forwarding continues after that.
@@ -52,7 +52,7 @@ fn a_role_changes_within_five_seconds_of_any_leader_fault() {
                 let mut player = Player::new(setup.recording()).expect("valid scenario");
                 player.advance(setup.first_election_time() + 300 * MILLISECOND);
                 // With some presets, no leader lasts long.
-                let Some(leader) = player.sim().kernel().resolve(Target::Leader) else { continue };
+                let Some(leader) = player.sim().leader() else { continue };
                 let fault = make_fault(Target::Process(leader));
                 player.apply_action(fault.clone());
                 let (waited, _) = wait_for_role_change(&mut player, speed);
@@ -71,12 +71,10 @@ fn no_wait_exceeds_five_seconds_until_a_new_leader_is_elected() {
         for make_fault in [Fault::Crash, Fault::Isolate, partition_off] {
             let mut player = Player::new(setup.recording()).expect("valid scenario");
             player.advance(setup.first_election_time() + 300 * MILLISECOND);
-            let leader = player.sim().kernel().resolve(Target::Leader).expect("the default run has a leader");
+            let leader = player.sim().leader().expect("the default run has a leader");
             player.apply_action(make_fault(Target::Process(leader)));
             let (mut waited, mut keeps_skipping) = (Vec::new(), true);
-            while player.sim().kernel().resolve(Target::Leader).is_none_or(|current| current == leader)
-                && waited.len() < 12
-            {
+            while player.sim().leader().is_none_or(|current| current == leader) && waited.len() < 12 {
                 let context = format!("{}, {:?}: {waited:?} ms", algorithm.id(), make_fault(Target::Process(leader)));
                 assert!(keeps_skipping && waited.iter().all(|&waited| waited <= 5_000), "{context}");
                 let (wall, continues) = wait_for_role_change(&mut player, speed);

@@ -21,7 +21,7 @@ fn play(scenario: &Scenario) -> Box<dyn Simulation> {
 }
 
 fn damage_of(scenario: &Scenario) -> WriteStats {
-    play(scenario).kernel().store.stats
+    play(scenario).store().stats
 }
 
 /// The total of all kinds of damage that fencing prevents.
@@ -30,7 +30,7 @@ fn preventable_damage(damage: WriteStats) -> u64 {
 }
 
 fn ledger(sim: &dyn Simulation) -> Vec<LedgerEntry> {
-    sim.kernel().store.ledger.iter().copied().collect()
+    sim.store().ledger.iter().copied().collect()
 }
 
 type DamageCounter = fn(&WriteStats) -> u64;
@@ -79,7 +79,7 @@ const UNDAMAGED: &[&str] = &[
 fn scenarios_show_the_expected_damage() {
     for (id, count) in DAMAGED {
         let sim = play(&builtin_scenario(id));
-        let store = &sim.kernel().store;
+        let store = sim.store();
         assert!(count(&store.stats) > 0, "{id}: {:?}", store.stats);
         let worst = store.last_corruption.unwrap_or_else(|| panic!("{id} has no damaging write"));
         let event = sim.history().event(worst.event).expect("the event of the row");
@@ -95,9 +95,8 @@ fn correct_fencing_prevents_the_damage() {
     for (id, _) in DAMAGED {
         let fixed = builtin_scenario(id).with_correct_fencing();
         let sim = play(&fixed);
-        let kernel = sim.kernel();
-        assert_eq!(preventable_damage(kernel.store.stats), 0, "{id}: {:?}", kernel.store.stats);
-        let refused = kernel.store.stats.rejected > 0 || !fixed.script.is_empty();
+        assert_eq!(preventable_damage(sim.store().stats), 0, "{id}: {:?}", sim.store().stats);
+        let refused = sim.store().stats.rejected > 0 || !fixed.script.is_empty();
         assert!(refused, "{id}");
         for status in sim.invariants() {
             let is_store_invariant = status.invariant.id == "store_tokens_never_go_back";
@@ -133,7 +132,7 @@ fn paused_leaders_late_write_is_rejected_after_a_higher_token() {
             ledger(sim.as_ref()).into_iter().filter(|row| row.outcome == WriteOutcome::Rejected).collect();
         let [row] = refused.as_slice() else { panic!("{id}: expected one rejection, got {refused:?}") };
         assert!(row.token < row.newer_token, "{id}");
-        let stale_time = sim.kernel().metrics.stale_leader_time(row.writer, sim.now());
+        let stale_time = sim.facts().stale_time_of(row.writer);
         assert!(stale_time > 0, "{id}: the stale leader should overlap with its successor");
     }
 }
@@ -142,15 +141,12 @@ fn paused_leaders_late_write_is_rejected_after_a_higher_token() {
 #[test]
 fn stale_leader_time_grows_only_while_a_successor_leads() {
     let mut sim = play(&builtin_scenario("bully-one-way-cut"));
-    while sim.kernel().metrics.has_multiple_leaders() {
+    while sim.facts().has_rival_claims() {
         sim.step();
     }
-    let longest = |sim: &dyn Simulation| {
-        let metrics = &sim.kernel().metrics;
-        (0..metrics.tenures.len()).map(|index| metrics.tenure_overlap(index, sim.now())).max()
-    };
+    let longest = |sim: &dyn Simulation| sim.facts().stale_times().map(|(_, time)| time).max();
     let before = longest(sim.as_ref());
-    assert!(before > Some(0) && before <= Some(sim.kernel().metrics.multi_leader), "{before:?}");
+    assert!(before > Some(0) && before <= Some(sim.facts().time_with_rival_claims()), "{before:?}");
     sim.run_until(sim.now() + 5 * SECOND);
     assert_eq!(longest(sim.as_ref()), before, "there has been only one leader since");
 }
@@ -169,7 +165,7 @@ fn fencing_without_tokens_rejects_nothing() {
 fn store_issued_tokens_prevent_damage() {
     for id in ["bully-store-grants", "lease-store-grants"] {
         let sim = play(&builtin_scenario(id));
-        let store = &sim.kernel().store;
+        let store = sim.store();
         assert_eq!(preventable_damage(store.stats), 0, "{id}");
         assert!(store.stats.rejected > 0, "{id}");
     }
@@ -197,7 +193,7 @@ fn read_then_write_race_loses_an_update_despite_fencing() {
 #[test]
 fn late_write_is_accepted_harmlessly_before_a_newer_token_arrives() {
     let sim = play(&builtin_scenario("raft-late-but-legal"));
-    let damage = sim.kernel().store.stats;
+    let damage = sim.store().stats;
     assert_eq!((preventable_damage(damage), damage.rejected), (0, 0), "late, but legal");
     let rows = ledger(sim.as_ref());
     let late = rows.iter().find(|row| row.newer_token.is_some()).expect("the late write records the newer token");
@@ -225,44 +221,45 @@ fn strict_store_rejects_the_current_leader() {
 #[test]
 fn clock_based_token_locks_out_the_current_leader() {
     let sim = play(&builtin_scenario("raft-clock-token"));
-    let kernel = sim.kernel();
     let (n1_tenures, deposed): (Vec<Tenure>, Vec<Tenure>) =
-        kernel.metrics.tenures.iter().copied().partition(|tenure| tenure.process == ProcessId::Node(1));
+        sim.facts().tenures().iter().copied().partition(|tenure| tenure.process == ProcessId::Node(1));
     let is_short = |duration: Micros| duration < 500 * MILLISECOND;
     assert!(!deposed.is_empty());
     assert!(deposed.iter().all(|tenure| tenure.until.is_some_and(|at| is_short(at - tenure.from))));
-    let late = kernel.store.ledger.iter().find(|row| row.at > deposed[0].from).expect("a write");
+    let late = sim.store().ledger.iter().find(|row| row.at > deposed[0].from).expect("a write");
     assert_eq!(late.writer, ProcessId::Node(1));
     assert_eq!(late.outcome, WriteOutcome::Accepted, "`clock_token`: the older holder looks newer");
     assert!(n1_tenures.len() > 1);
     let fixed = play(&builtin_scenario("raft-clock-token").with_correct_fencing());
     let is_rejected = |row: &LedgerEntry| row.writer == ProcessId::Node(1) && row.outcome == WriteOutcome::Rejected;
-    assert!(fixed.kernel().store.ledger.iter().any(is_rejected), "with the term as the token, the write is rejected");
+    assert!(fixed.store().ledger.iter().any(is_rejected), "with the term as the token, the write is rejected");
 }
 
 #[test]
 fn leader_steps_down_as_soon_as_it_sees_a_higher_term() {
     let sim = play(&builtin_scenario("raft-one-way-cut"));
-    let kernel = sim.kernel();
-    assert_eq!(preventable_damage(kernel.store.stats), 0);
-    assert_eq!(kernel.metrics.multi_leader, 0, "the leader steps down before its successor is elected");
-    assert!(kernel.metrics.tenures.len() > 1);
+    assert_eq!(preventable_damage(sim.store().stats), 0);
+    assert_eq!(sim.facts().time_with_rival_claims(), 0, "the leader steps down before its successor is elected");
+    assert!(sim.facts().tenures().len() > 1);
     let paxos = play(&builtin_scenario("paxos-one-way-cut"));
-    assert_eq!(preventable_damage(paxos.kernel().store.stats), 0);
-    assert!(paxos.kernel().metrics.tenures.len() > 1 && paxos.kernel().metrics.multi_leader < 100 * MILLISECOND);
-    let zab = play(&builtin_scenario("zab-one-way-cut")).kernel().metrics.multi_leader;
+    assert_eq!(preventable_damage(paxos.store().stats), 0);
+    assert!(paxos.facts().tenures().len() > 1 && paxos.facts().time_with_rival_claims() < 100 * MILLISECOND);
+    let zab = play(&builtin_scenario("zab-one-way-cut")).facts().time_with_rival_claims();
     assert!(zab > SECOND && zab < 2 * SECOND, "{zab}: the overlap lasts until the leader's next full tick");
-    assert!(play(&builtin_scenario("bully-one-way-cut")).kernel().metrics.multi_leader > SECOND, "Bully has no terms");
+    assert!(
+        play(&builtin_scenario("bully-one-way-cut")).facts().time_with_rival_claims() > SECOND,
+        "Bully has no terms"
+    );
 }
 
 #[test]
 fn stale_leader_time_is_measured_exactly() {
     let sim = play(&builtin_scenario("recipe-zombie"));
-    let metrics = &sim.kernel().metrics;
-    let [first, second, ..] = metrics.tenures.as_slice() else { panic!("two leaders") };
+    let facts = sim.facts();
+    let [first, second, ..] = facts.tenures() else { panic!("two leaders") };
     let until = first.until.expect("the old leader stepped down");
-    assert_eq!(metrics.stale_leader_time(first.process, sim.now()), until - second.from);
-    assert_eq!(metrics.stale_leader_time(first.process, sim.now()), metrics.multi_leader);
+    assert_eq!(facts.stale_time_of(first.process), until - second.from);
+    assert_eq!(facts.stale_time_of(first.process), facts.time_with_rival_claims());
     let stale = |row: &&LedgerEntry| row.writer == first.process && row.outcome == WriteOutcome::Stale;
     let rows = ledger(sim.as_ref());
     assert!(rows.iter().filter(stale).all(|row| row.at > second.from), "no damage before the window opens");
@@ -271,14 +268,14 @@ fn stale_leader_time_is_measured_exactly() {
 #[test]
 fn zab_minority_leader_overlaps_for_at_most_a_tick() {
     let long = play(&builtin_scenario("zab-minority-writes"));
-    let overlap = long.kernel().metrics.multi_leader;
+    let overlap = long.facts().time_with_rival_claims();
     assert!(overlap > SECOND && overlap < 2 * SECOND, "{overlap}: the overlap lasts until the leader's next full tick");
     let mut short = builtin_scenario("zab-minority-writes");
     short.preset = "zookeeper_fast";
     let short = play(&short);
-    assert_eq!(short.kernel().metrics.multi_leader, 0);
-    assert!(short.kernel().metrics.tenures.len() > 1, "the majority still elects a leader");
-    assert_eq!(preventable_damage(short.kernel().store.stats), 0);
+    assert_eq!(short.facts().time_with_rival_claims(), 0);
+    assert!(short.facts().tenures().len() > 1, "the majority still elects a leader");
+    assert_eq!(preventable_damage(short.store().stats), 0);
 }
 
 /// The rule id and the text of each event in a built-in scenario.
@@ -327,10 +324,10 @@ fn late_write_count_survives_ledger_eviction() {
     let mut scenario = builtin_scenario("raft-paused-leader");
     scenario.store.fencing = FencingMode::Off;
     let mut sim = play(&scenario);
-    let late = sim.kernel().store.stats.stale;
+    let late = sim.store().stats.stale;
     assert!(late > 0);
     sim.run_until(200 * SECOND);
     let rows = ledger(sim.as_ref());
     assert!(rows.iter().all(|row| row.outcome == WriteOutcome::Accepted), "the late writes were evicted");
-    assert_eq!(sim.kernel().store.stats.stale, late);
+    assert_eq!(sim.store().stats.stale, late);
 }

@@ -8,6 +8,7 @@ mod fencing_scenarios;
 mod job_scheduler;
 mod lab;
 mod leaderless_goal;
+mod leadership_facts;
 mod playback;
 mod scripts;
 mod search;

@@ -11,7 +11,7 @@ use conclave_engine::sim::{
     ProcessId, Reason, Response, ResumeOrder, SECOND, ShortText, Target, Value, Verdict,
 };
 use conclave_test_support::cluster::{ms, target};
-use conclave_test_support::scenario_run::builtin_scenario;
+use conclave_test_support::scenario_run::{builtin_scenario, role_states};
 use conclave_test_support::toy::toy;
 use conclave_text::Words;
 use proptest::prelude::*;
@@ -116,7 +116,7 @@ fn step_back_restores_the_exact_previous_state() {
     let mut player = play_to(&recording(), ms(650));
     let snapshot = |player: &Player| {
         let sim = player.sim();
-        (sim.event_count(), sim.history().digest(), sim.kernel().role_states.clone())
+        (sim.event_count(), sim.history().digest(), role_states(sim))
     };
     let mut snapshots = Vec::new();
     for _ in 0..200 {
@@ -227,7 +227,7 @@ fn rejected_admin_command_is_not_recorded() {
     let scenario = Scenario { settings: vec![(learners, Value::Count(1))], ..Scenario::new(raft) };
     let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
     player.seek_bounded(SeekTarget::At(2 * SECOND));
-    let leader = player.sim().kernel().resolve(Target::Leader).expect("a leader");
+    let leader = player.sim().leader().expect("a leader");
     let other = (1..=4).map(ProcessId::Node).find(|&process| process != leader).expect("a follower that votes");
     let mut rejection = |fault: Fault| player.apply_action(fault).rejection.map(|reason| reason.0);
     assert_eq!(rejection(Fault::TimeoutNow(target(5))), Some("not_a_voter"), "a learner");
@@ -236,7 +236,7 @@ fn rejected_admin_command_is_not_recorded() {
     assert_eq!(rejection(Fault::Transfer { from: Target::Leader, to: Some(Target::Process(other)) }), None);
     assert_eq!(player.recording().actions.len(), 1);
     player.seek_bounded(SeekTarget::At(3 * SECOND));
-    assert_eq!(player.sim().kernel().resolve(Target::Leader), Some(other));
+    assert_eq!(player.sim().leader(), Some(other));
 }
 
 #[test]
@@ -338,7 +338,7 @@ fn store_corruption_is_a_milestone() {
         while player.milestones().last().is_none_or(|milestone| milestone.kind != MilestoneKind::Corruption) {
             assert!(player.next_milestone(), "{id}");
         }
-        let corrupted = player.sim().kernel().store.stats.corrupted;
+        let corrupted = player.sim().store().stats.corrupted;
         assert_eq!(corrupted, 1, "{id}: stops right after the first corrupting write");
     }
 }

@@ -79,14 +79,13 @@ fn two_leaders_and_quiet_conditions_trigger_entries() {
     let mut run = ScenarioRun::new(&scenario);
     let (mut before, mut changed_at, mut quiet_since) = (Vec::new(), 0, None);
     headless::run(run.sim.as_mut(), &mut run.scheduler, &[], 10 * SECOND, |sim| {
-        let kernel = sim.kernel();
-        if kernel.history.actions.len() == 3 {
+        if sim.history().actions.len() == 3 {
             quiet_since.get_or_insert(changed_at);
         }
-        let role_states = kernel.role_states.iter().map(|role_state| RoleState { token: None, ..*role_state });
-        let state = (role_states.collect::<Vec<_>>(), kernel.statuses.clone());
+        let processes = sim.topology().all().map(|process| sim.node(process));
+        let state: Vec<_> = processes.map(|it| (RoleState { token: None, ..it.role_state() }, it.status())).collect();
         if before.last() != Some(&state) {
-            changed_at = kernel.now;
+            changed_at = sim.now();
             before = vec![state];
         }
         true
@@ -156,8 +155,8 @@ fn nodes_start_in_the_configured_state() {
     assert_eq!(run.inspect_value(n(1), "vote"), DisplayValue::Process(n(3)));
     assert_eq!(run.sim.setting(n(1), 0), Value::Range(ms(900), ms(900)));
     assert_eq!(run.sim.setting(n(2), 0), Value::Range(ms(150), ms(300)));
-    assert_eq!(run.sim.kernel().statuses[1], Status::Down);
-    assert_eq!(run.sim.kernel().network.link(n(3), n(4)).overrides.latency, Some((ms(99), ms(99))));
+    assert_eq!(run.sim.node(n(2)).status(), Status::Down);
+    assert_eq!(run.sim.network().link(n(3), n(4)).overrides.latency, Some((ms(99), ms(99))));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The event history, determinism, and settings that change during a run.
 
 use crate::*;
+use conclave_test_support::scenario_run::role_states;
 
 #[test]
 fn setting_changes_apply_immediately_and_invalid_values_are_rejected() {
@@ -52,12 +53,9 @@ fn every_sent_message_is_delivered_lost_or_in_flight() {
     for second in 1..=30 {
         world.run_until(second * SECOND);
         for kind in 0..2 {
-            let is_in_flight = |flight: &&Flight| {
-                let is_free = matches!(flight.state, FlightState::Free | FlightState::Lost(_));
-                !is_free && flight.message.kind == kind
-            };
-            let in_flight = world.kernel().flights.iter().filter(is_in_flight).count() as u64;
-            let counts = world.kernel().message_counts(kind);
+            let in_flight =
+                world.sim().undelivered_messages().filter(|flight| flight.message.kind == kind).count() as u64;
+            let counts = world.sim().message_counts(kind);
             assert_eq!(counts.sent, counts.delivered + counts.lost + in_flight, "{counts:?}");
             checked += counts.sent;
         }
@@ -87,8 +85,8 @@ fn history_and_invariant_checks_do_not_affect_the_run() {
     recorded.run_until(20 * SECOND);
     unrecorded.run_until(20 * SECOND);
     assert_eq!(recorded.event_count(), unrecorded.event_count());
-    assert_eq!(recorded.kernel().role_states, unrecorded.kernel().role_states);
-    assert_eq!(recorded.kernel().metrics.tenures, unrecorded.kernel().metrics.tenures);
+    assert_eq!(role_states(&recorded), role_states(&unrecorded));
+    assert_eq!(recorded.sim().facts().tenures(), unrecorded.sim().facts().tenures());
 }
 
 proptest! {
@@ -107,7 +105,7 @@ proptest! {
         }
         sliced.run_until(3 * SECOND);
         prop_assert_eq!(whole.history().digest(), sliced.history().digest());
-        prop_assert_eq!(whole.kernel().metrics.leaderless, sliced.kernel().metrics.leaderless);
+        prop_assert_eq!(whole.sim().facts().time_without_running_leader(), sliced.sim().facts().time_without_running_leader());
     }
 
     #[test]
@@ -118,6 +116,6 @@ proptest! {
         world.run_until(3 * SECOND);
         copy.run_until(3 * SECOND);
         prop_assert_eq!(world.event_count(), copy.event_count());
-        prop_assert_eq!(&world.kernel().role_states, &copy.kernel().role_states);
+        prop_assert_eq!(role_states(&world), role_states(copy.as_ref()));
     }
 }

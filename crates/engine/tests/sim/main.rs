@@ -9,9 +9,9 @@ mod store;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::protocol::LinkChange;
 use conclave_engine::sim::{
-    DiskConfig, Event, EventKind, Fault, Flight, FlightState, HOUR, Initiator, LinkConfig, LossReason, MessageId,
-    MessageRef, MessageSelector, Micros, ProcessId, Reason, ResumeOrder, SECOND, SettingScope, Simulation, Status,
-    Target, Value, Verdict, World, WorldConfig,
+    DiskConfig, Event, EventKind, Fault, HOUR, Initiator, LinkConfig, LossReason, MessageId, MessageRef,
+    MessageSelector, Micros, ProcessId, Reason, ResumeOrder, SECOND, SettingScope, Simulation, Target, Value, Verdict,
+    World, WorldConfig,
 };
 use conclave_test_support::cluster::{ms, n, target};
 use conclave_test_support::toy::{CONNECTED, HEARTBEAT, Toy, ToySettings};
@@ -89,5 +89,5 @@ fn loss_count(world: &World<Toy>, reason: LossReason) -> usize {
 }
 
 fn role(world: &World<Toy>, number: u8) -> Role {
-    world.kernel().role_states[usize::from(number) - 1].role
+    world.sim().node(n(number)).role()
 }

@@ -77,31 +77,31 @@ fn link_can_be_cut_in_one_or_both_directions() {
     assert_eq!(delivered(&world, 1, 2).len(), 1 + 1);
     assert!(!delivered(&world, 2, 1).is_empty());
     inject(&mut world, Fault::CutLink { from: target(3), to: target(2), both: true });
-    assert!(world.kernel().network.is_cut(n(2), n(3)) && world.kernel().network.is_cut(n(3), n(2)));
-    assert!(!world.kernel().network.is_cut(n(2), n(1)));
+    assert!(world.sim().network().is_cut(n(2), n(3)) && world.sim().network().is_cut(n(3), n(2)));
+    assert!(!world.sim().network().is_cut(n(2), n(1)));
     inject(&mut world, Fault::HealLink { from: target(2), to: target(3), both: false });
-    assert!(!world.kernel().network.is_cut(n(2), n(3)) && world.kernel().network.is_cut(n(3), n(2)));
+    assert!(!world.sim().network().is_cut(n(2), n(3)) && world.sim().network().is_cut(n(3), n(2)));
 }
 
 #[test]
 fn partition_cuts_links_between_groups_until_healed() {
     let mut world = idle_world(5, |_| ());
     inject(&mut world, Fault::Partition(vec![vec![target(1)], vec![target(4), target(5)]]));
-    let cut = |world: &World<Toy>, a, b| world.kernel().network.is_cut(n(a), n(b));
+    let cut = |world: &World<Toy>, a, b| world.sim().network().is_cut(n(a), n(b));
     // N2 and N3 are not listed, so they join the first group with N1.
     for (a, b, is_cut) in [(1, 2, false), (2, 3, false), (4, 5, false), (1, 4, true), (5, 3, true), (2, 4, true)] {
         assert_eq!((cut(&world, a, b), cut(&world, b, a)), (is_cut, is_cut), "{a} {b}");
     }
-    assert_eq!(world.kernel().network.groups.len(), 2);
+    assert_eq!(world.sim().network().groups.len(), 2);
     inject(&mut world, Fault::Heal);
     world.inject(Initiator::User, &Fault::Partition(vec![vec![target(1)], vec![]]));
     assert_eq!(last_rejection(&world), Some(Reason("all_on_one_side")));
-    assert_eq!(world.kernel().network.cut_count, 0);
-    assert!(world.kernel().network.groups.is_empty());
+    assert_eq!(world.sim().network().cut_count, 0);
+    assert!(world.sim().network().groups.is_empty());
     inject(&mut world, Fault::Isolate(target(2)));
     assert!(cut(&world, 2, 5) && cut(&world, 5, 2) && !cut(&world, 1, 5));
     inject(&mut world, Fault::Rejoin(target(2)));
-    assert_eq!(world.kernel().network.cut_count, 0);
+    assert_eq!(world.sim().network().cut_count, 0);
 }
 
 #[test]

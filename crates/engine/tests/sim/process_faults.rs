@@ -48,7 +48,7 @@ fn crash_during_a_write_loses_the_write_and_dependent_messages() {
     world.run_until(SECOND);
     assert_eq!((world.disk(n(1)).term, world.disk(n(1)).writes), (0, 0));
     assert!(sent(&world, 1, 2).is_empty());
-    assert_eq!(world.kernel().runtimes[0].incarnation, 2);
+    assert!(events(&world).any(|event| event.process == n(1) && event.kind == EventKind::Started { incarnation: 2 }));
 }
 
 #[test]
@@ -97,10 +97,10 @@ fn resume_order_determines_whether_a_paused_follower_times_out() {
         inject(&mut world, Fault::Pause(target(2)));
         world.run_until(SECOND);
         assert!(delivered(&world, 1, 2).len() < 5, "messages queue up during the pause");
-        assert!(world.kernel().runtimes[1].inbox.len() > 8);
+        assert!(world.sim().node(n(2)).queued_messages() > 8);
         inject(&mut world, Fault::Resume(target(2), order));
         world.run_until(SECOND + ms(1));
-        assert!(world.kernel().runtimes[1].inbox.is_empty());
+        assert_eq!(world.sim().node(n(2)).queued_messages(), 0);
         role(&world, 2)
     };
     assert_eq!(role_after(ResumeOrder::InboxFirst), Role::Follower);
@@ -149,7 +149,7 @@ fn random_pauses_have_the_configured_rate_and_length() {
     world.run_until(420 * SECOND);
     let is_pause = |event: &Event| matches!(event.kind, EventKind::Paused { .. });
     assert!(!events(&world).filter(|event| event.id >= event_count).any(is_pause));
-    assert!(world.kernel().statuses[..5].iter().all(|&status| status == Status::Up));
+    assert!(world.sim().nodes().all(|node| node.is_up()));
 }
 
 #[test]
@@ -159,14 +159,14 @@ fn random_pause_ends_even_if_pause_settings_change() {
         config.pauses.duration = (SECOND, SECOND);
     });
     world.run_until(10 * SECOND);
-    while world.kernel().statuses[0] != Status::Paused {
+    while !world.sim().node(n(1)).is_paused() {
         world.step();
     }
     inject(&mut world, Fault::ChangeSetting(SettingScope::Pauses, 0, Value::Duration(ms(1))));
     inject(&mut world, Fault::ChangeSetting(SettingScope::Pauses, 0, Value::Duration(0)));
     let until = world.now() + 2 * SECOND;
     world.run_until(until);
-    assert!(world.kernel().statuses[..2].iter().all(|&status| status == Status::Up));
+    assert!(world.sim().nodes().all(|node| node.is_up()));
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn fast_clock_times_out_early_and_slow_clock_late() {
         inject(&mut world, Fault::Crash(target(1)));
         inject(&mut world, Fault::Restart(target(1)));
         world.run_until(SECOND);
-        world.kernel().metrics.tenures[0].from
+        world.sim().facts().tenures()[0].from
     };
     assert_eq!(claimed_at(0), ms(200));
     assert_eq!(claimed_at(1_000_000), ms(100));

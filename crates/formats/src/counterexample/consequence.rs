@@ -3,12 +3,11 @@
 use super::replay::Replay;
 use super::{Counterexample, Harm};
 use conclave_engine::search::{Goal, reported_violation};
-use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
-    EventKind, Kernel, MILLISECOND, Micros, Note, ProcessId, RequestOutcome, SECOND, ShortText, Simulation, Status,
-    Verdict, check_linearizability,
+    EventKind, MILLISECOND, Micros, Note, ProcessId, RequestOutcome, SECOND, ShortText, Simulation, Verdict,
+    check_linearizability,
 };
-use conclave_text::{Words, describe_stale_read, format_duration, format_nodes, t, with_names};
+use conclave_text::{Words, describe_stale_read, format_duration, format_node_set, format_nodes, t, with_names};
 
 /// How long a run continues after its violation.
 const WINDOW: Micros = 2 * SECOND;
@@ -83,19 +82,18 @@ impl Damage {
 
     /// A sentence that describes this damage in the simulation's current state, or `None` if the state doesn't show it.
     pub fn describe(self, words: &Words, sim: &dyn Simulation) -> Option<String> {
-        let kernel = sim.kernel();
         let text = match self {
             Damage::LostWrite => {
-                let mut requests = kernel.clients.all().map(|(_, request)| request);
+                let mut requests = sim.clients().all().map(|(_, request)| request);
                 let lost =
                     requests.find(|write| matches!(write.outcome, RequestOutcome::Written { is_lost: true, .. }));
                 Some(t!("consequence-lost-write", value = ShortText::from_u64(lost?.value)))
             }
             Damage::StaleRead => {
-                let report = check_linearizability(&kernel.clients);
-                Some(describe_stale_read(&kernel.clients, report.stale_reads.first()?))
+                let report = check_linearizability(sim.clients());
+                Some(describe_stale_read(sim.clients(), report.stale_reads.first()?))
             }
-            Damage::ConflictingWrites => conflicting_writes(kernel),
+            Damage::ConflictingWrites => conflicting_writes(sim),
             Damage::ConflictingDecisions => conflicting_decisions(sim),
             Damage::DivergedReplicas => {
                 let status = sim.invariants().iter().find(|status| status.invariant.id == "same_applied")?;
@@ -103,15 +101,14 @@ impl Damage {
                 let (first, second) = (violation.processes[0]?, violation.processes[1]?);
                 (first != second).then(|| t!("consequence-diverged", first, second, index = violation.numbers[0]))
             }
-            Damage::LeadersInOneTerm => leaders_in_one_term(words, kernel),
+            Damage::LeadersInOneTerm => leaders_in_one_term(words, sim),
             Damage::TwoLeaders => {
-                let leaders = running_leaders(kernel);
-                (leaders.len() > 1).then(|| t!("consequence-two-leaders", nodes = format_nodes(&leaders)))
+                let leaders = sim.facts().running_leaders();
+                (leaders.len() > 1).then(|| t!("consequence-two-leaders", nodes = format_node_set(leaders)))
             }
             Damage::WrongLeader => wrong_leader(sim),
             Damage::Outage => {
-                let ends = kernel.metrics.tenures.iter().map(|tenure| tenure.until.unwrap_or(kernel.now));
-                let duration = kernel.now - ends.max()?;
+                let duration = sim.now() - sim.facts().vacant_since()?;
                 (duration >= MIN_OUTAGE).then(|| t!("consequence-outage", duration = format_duration(duration)))
             }
         };
@@ -124,12 +121,6 @@ impl Damage {
     }
 }
 
-/// The nodes that are running and consider themselves leader.
-pub(super) fn running_leaders(kernel: &Kernel) -> Vec<ProcessId> {
-    let leads = |slot: usize| kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == Role::Leader;
-    kernel.topology.nodes().filter(|&node| leads(kernel.topology.slot(node))).collect()
-}
-
 /// The first two items for which `conflict` is true, in their original order.
 fn find_pair<T: Copy>(items: &[T], conflict: impl Fn(T, T) -> bool) -> Option<(T, T)> {
     items.iter().enumerate().find_map(|(index, &second)| {
@@ -137,8 +128,8 @@ fn find_pair<T: Copy>(items: &[T], conflict: impl Fn(T, T) -> bool) -> Option<(T
     })
 }
 
-fn conflicting_writes(kernel: &Kernel) -> Option<String> {
-    let writes = kernel.clients.all().filter_map(|(_, request)| match request.outcome {
+fn conflicting_writes(sim: &dyn Simulation) -> Option<String> {
+    let writes = sim.clients().all().filter_map(|(_, request)| match request.outcome {
         RequestOutcome::Written { index, .. } => Some((index, request.value)),
         _ => None,
     });
@@ -159,9 +150,9 @@ fn conflicting_decisions(sim: &dyn Simulation) -> Option<String> {
     Some(t!("consequence-conflicting-decisions", first, first_value, second, second_value, slot))
 }
 
-fn leaders_in_one_term(words: &Words, kernel: &Kernel) -> Option<String> {
-    let term_of = |node: ProcessId| kernel.role_states[kernel.topology.slot(node)].term;
-    let mut leaders = running_leaders(kernel);
+fn leaders_in_one_term(words: &Words, sim: &dyn Simulation) -> Option<String> {
+    let term_of = |node: ProcessId| sim.node(node).term();
+    let mut leaders: Vec<ProcessId> = sim.facts().running_leaders().nodes().collect();
     let term = term_of(find_pair(&leaders, |a, b| term_of(a) == term_of(b))?.0)?;
     leaders.retain(|&node| term_of(node) == Some(term));
     Some(t!("consequence-leaders-in-one-term", nodes = format_nodes(&leaders), term_word = words.term_word(), term))
@@ -170,9 +161,7 @@ fn leaders_in_one_term(words: &Words, kernel: &Kernel) -> Option<String> {
 fn wrong_leader(sim: &dyn Simulation) -> Option<String> {
     reported_violation(sim)
         .filter(|(status, _)| ["highest_wins", "highest_live_wins"].contains(&status.invariant.id))?;
-    let kernel = sim.kernel();
-    let leader = *running_leaders(kernel).first()?;
-    let highest =
-        kernel.topology.nodes().filter(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Up).last()?;
+    let leader = sim.facts().running_leaders().nodes().next()?;
+    let highest = sim.nodes().filter(|node| node.is_up()).last()?.id();
     (highest != leader).then(|| t!("consequence-wrong-leader", leader, node = highest))
 }

@@ -1,9 +1,8 @@
 //! What goes wrong in a counterexample, and which view of the cluster shows it.
 
-use super::consequence::running_leaders;
 use conclave_engine::search::Goal;
-use conclave_engine::sim::{ProcessId, Simulation, Status, Target, WorkerStage};
-use conclave_text::{format_instant, format_nodes, t, with_names};
+use conclave_engine::sim::{ProcessId, Simulation, WorkerStage};
+use conclave_text::{format_instant, format_node_set, t, with_names};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Harm {
@@ -110,18 +109,17 @@ impl Symptom {
 
     /// A sentence that describes the symptom in the simulation's current state, or `None` if the state doesn't show it.
     pub fn describe(self, sim: &dyn Simulation) -> Option<String> {
-        let kernel = sim.kernel();
-        let state = |node: ProcessId| kernel.role_states[kernel.topology.slot(node)];
-        let is_up = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Up;
-        let mut running = kernel.topology.nodes().filter(is_up);
-        let leaders = running_leaders(kernel);
+        let state = |node: ProcessId| sim.node(node).role_state();
+        let is_up = |node: &ProcessId| sim.node(*node).is_up();
+        let mut running = sim.topology().nodes().filter(is_up);
+        let leaders = sim.facts().running_leaders();
         let text = match self {
             Symptom::NoLeader => leaders.is_empty().then(|| t!("symptom-no-leader-details").into()),
             Symptom::TwoLeaders => {
-                (leaders.len() > 1).then(|| t!("symptom-two-leaders-details", nodes = format_nodes(&leaders)))
+                (leaders.len() > 1).then(|| t!("symptom-two-leaders-details", nodes = format_node_set(leaders)))
             }
             Symptom::NodeLeftOut => {
-                let leader = *leaders.first()?;
+                let leader = leaders.nodes().next()?;
                 let node = running.find(|&node| node != leader && state(node).leader != Some(leader))?;
                 Some(t!("symptom-left-out-details", node, leader))
             }
@@ -130,16 +128,16 @@ impl Symptom {
                 Some(t!("symptom-wrong-leader-details", node, other))
             }),
             Symptom::LeaderDeposed => {
-                let tenure = kernel.metrics.tenures.first()?;
+                let tenure = sim.facts().tenures().first()?;
                 Some(t!("symptom-deposed-details", ms = format_instant(tenure.until?), leader = tenure.process))
             }
             Symptom::WriteStalled => {
-                let writes = kernel.clients.write_counts();
+                let writes = sim.clients().write_counts();
                 (writes.written == 0 && writes.unanswered > 0).then(|| t!("symptom-stalled-details").into())
             }
             Symptom::LeaderFenced => {
-                let leader = kernel.resolve(Target::Leader)?;
-                let is_fenced = kernel.workers[kernel.topology.slot(leader)].stage == WorkerStage::Fenced;
+                let leader = sim.leader()?;
+                let is_fenced = sim.node(leader).work().stage() == WorkerStage::Fenced;
                 is_fenced.then(|| t!("symptom-fenced-details", leader))
             }
         };

@@ -165,10 +165,10 @@ fn leaderless_duration(recording: &Recording) -> Option<Micros> {
     let mut sim = recording.scenario.open().ok()?;
     sim.set_invariant_checks(false);
     run(sim.as_mut(), &mut Scheduler::new(recording), &recording.actions, TIME_LIMIT, |sim| {
-        sim.kernel().metrics.tenures.is_empty() && sim.kernel().steps < max_steps
+        !sim.facts().has_had_leader() && sim.step_count() < max_steps
     });
     // An idle simulation isn't stuck: single-decree Paxos can finish without a leader.
-    let is_stuck = sim.kernel().metrics.tenures.is_empty() && sim.next_event_at().is_some();
+    let is_stuck = !sim.facts().has_had_leader() && sim.next_event_at().is_some();
     let waited = sim.now() / SECOND * SECOND;
     (is_stuck && waited > 0).then_some(waited)
 }

@@ -1,7 +1,6 @@
 //! The status that an embedded player reports to its host page, for a simulated run or for the logs of a real cluster.
 
-use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{LedgerEntry, Micros, ProcessId, Simulation, Status, WriteOutcome};
+use conclave_engine::sim::{LedgerEntry, Micros, ProcessId, Simulation, WriteOutcome};
 
 /// A read-only view of a run at the current playback position.
 pub trait RunStatus {
@@ -38,25 +37,21 @@ pub struct RejectedWrite {
     pub at: Micros,
 }
 
-impl RunStatus for dyn Simulation + '_ {
+impl RunStatus for dyn Simulation {
     fn now(&self) -> Micros {
         Simulation::now(self)
     }
 
     fn leaders(&self) -> Option<Vec<Leader>> {
-        let kernel = self.kernel();
-        let is_leader =
-            |slot: usize| kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader;
-        let nodes = kernel.topology.nodes().map(|node| (node, kernel.topology.slot(node)));
-        let to_leader = |(node, slot): (ProcessId, usize)| Leader {
+        let to_leader = |node: ProcessId| Leader {
             name: node.to_string(),
-            term: kernel.role_states[slot].term.map(|term| term.to_string()),
+            term: self.node(node).term().map(|term| term.to_string()),
         };
-        Some(nodes.filter(|&(_, slot)| is_leader(slot)).map(to_leader).collect())
+        Some(self.facts().claimed_leaders().nodes().map(to_leader).collect())
     }
 
     fn last_rejected_write(&self) -> Option<RejectedWrite> {
-        let store = &self.kernel().store;
+        let store = self.store();
         let is_rejected = |row: &&LedgerEntry| row.outcome == WriteOutcome::Rejected;
         store.ledger.iter().rev().find(is_rejected).map(|row| RejectedWrite {
             count: store.stats.rejected,

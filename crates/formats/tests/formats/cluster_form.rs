@@ -18,7 +18,7 @@ fn form_of(fields: &str) -> ClusterForm {
 /// The one-way delays of some links in the run that `form` starts, in milliseconds.
 fn delays<const N: usize>(form: &ClusterForm, links: [(u8, u8); N]) -> [u64; N] {
     let sim = form.build().expect("a valid form").scenario.open().expect("a valid scenario");
-    links.map(|(from, to)| sim.kernel().network.latency(Node(from), Node(to)).1 / 1_000)
+    links.map(|(from, to)| sim.network().latency(Node(from), Node(to)).1 / 1_000)
 }
 
 fn invalid_inputs(form: &ClusterForm) -> Vec<FormInput> {
@@ -39,7 +39,7 @@ fn typed_timeouts_and_delays_decide_the_first_election() {
         form.set(NodeTimeout(Node(number)), timeout);
     }
     form.set(DefaultDelay, "5");
-    let winner = |setup: Setup| run(&setup.recording(), 400).kernel().metrics.tenures[0].process;
+    let winner = |setup: Setup| run(&setup.recording(), 400).facts().tenures()[0].process;
     assert_eq!(winner(form.build().expect("a valid form")), Node(2));
     [(1, 2), (2, 3), (2, 4), (2, 5)].into_iter().for_each(|(a, b)| form.set(Link(Node(a), Node(b)), "50"));
     let setup = form.build().expect("a valid form");

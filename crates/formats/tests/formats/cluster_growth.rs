@@ -26,13 +26,17 @@ fn the_leader_adds_nodes_to_the_same_run_until_there_are_nine() {
             player.advance(20 * SECOND);
             for size in 6..=9 {
                 let Ok(ClusterGrowth::Extend(extended)) = grow_cluster(&player) else { panic!("{name}: no N{size}") };
-                let (before, after) = (player.sim().kernel(), extended.sim().kernel());
-                assert_eq!(after.now, before.now, "{name}");
-                assert_eq!(after.resolve(Target::Leader), before.resolve(Target::Leader), "{name}, N{size}");
-                assert_eq!(after.statuses[..size - 1], before.statuses[..size - 1], "{name}");
+                let before = player.sim();
+                let after = extended.sim();
+                assert_eq!(after.now(), before.now(), "{name}");
+                assert_eq!(after.leader(), before.leader(), "{name}, N{size}");
+                assert!(
+                    before.nodes().take(size - 1).all(|node| node.status() == after.node(node.id()).status()),
+                    "{name}"
+                );
                 player = *extended;
                 player.advance(5 * SECOND);
-                assert_eq!(player.sim().kernel().members.voters.len(), size, "{name}");
+                assert_eq!(player.sim().members().voters.len(), size, "{name}");
             }
             assert_eq!(grow_cluster(&player).err(), Some(GrowthError::TooLarge), "{name}");
             let link = ShareLink::from_player(&player, None);
@@ -44,13 +48,13 @@ fn the_leader_adds_nodes_to_the_same_run_until_there_are_nine() {
 #[test]
 fn a_removed_node_rejoins_before_the_cluster_grows() {
     let mut player = settled(&raft());
-    let node = player.sim().kernel().resolve(Target::Follower).unwrap_or(ProcessId::Store);
+    let node = player.sim().resolve(Target::Follower).unwrap_or(ProcessId::Store);
     player.apply_action(Fault::ChangeMember(MembershipChange::Remove, Target::Process(node), Target::Leader));
     player.advance(SECOND);
     let Ok(ClusterGrowth::Join(action)) = grow_cluster(&player) else { panic!("{node} was not reused") };
     player.apply_action(action);
     player.advance(SECOND);
-    assert!(player.sim().kernel().members.voters.contains(node));
+    assert!(player.sim().members().voters.contains(node));
 }
 
 #[test]

@@ -34,9 +34,9 @@ fn every_pair_gets_each_fault_at_the_same_time_and_fails_over() {
             let times = fault_times(&players[0]);
             assert_eq!(times, fault_times(&players[1]), "{url}");
             assert_eq!(times.len(), players[0].recording().scenario.script.len(), "{url}");
-            for kernel in players.iter().map(|player| player.sim().kernel()) {
-                assert!(kernel.metrics.tenures.iter().any(|tenure| tenure.from > times[0]), "{url}: no successor");
-                assert!(schedule.id != "pause" || kernel.store.stats.corrupted > 0, "{url}: no write was held back");
+            for sim in players.iter().map(|player| player.sim()) {
+                assert!(sim.facts().tenures().iter().any(|tenure| tenure.from > times[0]), "{url}: no successor");
+                assert!(schedule.id != "pause" || sim.store().stats.corrupted > 0, "{url}: no write was held back");
             }
         }
     }
@@ -72,7 +72,7 @@ fn with_tokens_every_algorithm_is_fenced_and_links_keep_the_setting() {
     for algorithm in Algorithm::all() {
         let comparison = parse(&format!("#/compare/raft+{}/pause?fencing=on,on&tokens=1", algorithm.id()));
         for setup in comparison.setups() {
-            let stats = play(&setup).sim().kernel().store.stats;
+            let stats = play(&setup).sim().store().stats;
             assert!(stats.rejected > 0 && stats.corrupted == 0, "{}: {stats:?}", algorithm.id());
         }
         let [left, right] = comparison.setups().map(|setup| ShareLink::from_recording(setup.recording(), 0));
@@ -83,7 +83,7 @@ fn with_tokens_every_algorithm_is_fenced_and_links_keep_the_setting() {
 
 #[test]
 fn without_tokens_an_old_link_keeps_its_result() {
-    let damage = parse("#/compare/raft+bully/minority").setups().map(|setup| play(&setup).sim().kernel().store.stats);
+    let damage = parse("#/compare/raft+bully/minority").setups().map(|setup| play(&setup).sim().store().stats);
     assert!(damage[0].corrupted == 0 && damage[1].corrupted > 0);
 }
 

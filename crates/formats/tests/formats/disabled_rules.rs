@@ -99,9 +99,9 @@ fn disabling_a_rule_mid_run_is_recorded_and_can_be_undone() {
     let document = format_scenario_json(player.recording());
     assert!(document.contains("\"tune\":{\"without\":[\"no_log_check\"]}"), "{document}");
     assert_eq!(parse_scenario(&document).expect("valid input").actions[0].fault, disable);
-    assert_eq!(player.sim().kernel().disabled_rules, 0b100);
+    assert_eq!(player.sim().disabled_rules(), 0b100);
     player.undo();
-    assert_eq!(player.sim().kernel().disabled_rules, 0);
+    assert_eq!(player.sim().disabled_rules(), 0);
     let unknown = Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(1 << 40));
     assert!(player.apply_action(unknown).rejection.is_some());
 }

@@ -48,7 +48,7 @@ fn a_time_stays_exact_if_rounding_would_change_the_story() {
     // The leader crashes just before the vote that would have elected it.
     let mut player = Player::new(parse(CLUSTER)).expect("a valid scenario");
     player.advance(300 * MILLISECOND);
-    let elected_at = player.sim().kernel().metrics.tenures[0].from;
+    let elected_at = player.sim().facts().tenures()[0].from;
     let run = parse(&format!("{CLUSTER}interventions: [{{ at: {}us, crash: A }}]", elected_at - 1));
     let text = figure_text(&finish(&run));
     assert!(text.contains(&format!("script:\n  - {{ at: {}us, crash: A }}", elected_at - 1)), "{text}");

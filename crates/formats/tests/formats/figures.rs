@@ -97,7 +97,7 @@ fn a_press_replaces_the_remaining_captions() {
     player.seek(2 * SECOND);
     player.apply_action(player.recording().scenario.button_actions()[0].clone());
     player.seek(5 * SECOND);
-    let elected = player.sim().kernel().metrics.tenures[1].from / MILLISECOND;
+    let elected = player.sim().facts().tenures()[1].from / MILLISECOND;
     let expected = [(1_000, "before"), (2_000, "down"), (elected, "new"), (4_000, "")];
     assert_eq!(cues(player.recording()), expected.map(|(at, text)| (at, text.to_owned())));
     let track = CaptionTrack::resolve(player.recording());

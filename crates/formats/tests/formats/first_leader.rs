@@ -11,8 +11,8 @@ use conclave_formats::document::parse_scenario;
 
 fn winner(scenario: &Scenario) -> ProcessId {
     let (mut sim, mut scheduler) = (scenario.open().expect("valid"), Scheduler::new(&Recording::new(scenario.clone())));
-    run(sim.as_mut(), &mut scheduler, &[], MINUTE, |sim| sim.kernel().metrics.tenures.is_empty());
-    sim.kernel().metrics.tenures[0].process
+    run(sim.as_mut(), &mut scheduler, &[], MINUTE, |sim| !sim.facts().has_had_leader());
+    sim.facts().tenures()[0].process
 }
 
 #[test]

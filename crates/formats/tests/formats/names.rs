@@ -169,7 +169,8 @@ fn no_description_of_a_named_run_has_a_default_name() {
         let (words, mut texts) = (Words::for_algorithm(algorithm.id()), Vec::new());
         for delay in [0, 500, 2_500] {
             let sim = run(&recording, elected_at + delay);
-            let (sim, nodes) = (sim.as_ref(), sim.kernel().topology.nodes());
+            let sim = sim.as_ref();
+            let nodes = sim.topology().nodes();
             let summary = headline(&words, sim);
             texts.extend([summary.title, summary.details]);
             texts.extend(sim.history().events().rev().take(300).map(|event| describe_event(&words, sim, event).text));

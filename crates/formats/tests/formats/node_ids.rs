@@ -4,7 +4,7 @@ use crate::names::{assert_only_error, assert_round_trips, parse, run};
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::ProcessId::Node;
-use conclave_engine::sim::{EventKind, Simulation, Target, Verdict};
+use conclave_engine::sim::{EventKind, Simulation, Verdict};
 use conclave_formats::FormInput::{Id, Name};
 use conclave_formats::document::validate_scenario;
 use conclave_formats::link::ShareLink;
@@ -32,11 +32,11 @@ fn sent(sim: &dyn Simulation, kind: &str) -> Vec<String> {
 #[test]
 fn the_textbook_ring_elects_p90_with_five_election_messages() {
     let sim = run(&parse(&ring_with_ids()), 1_000);
-    assert_eq!(sim.kernel().resolve(Target::Leader), Some(Node(2)));
+    assert_eq!(sim.leader(), Some(Node(2)));
     let elections = sent(sim.as_ref(), "election");
     assert_eq!((elections.len(), sent(sim.as_ref(), "elected").len()), (5, 4));
     assert_eq!(elections[..2], ["P7 sends Election with ID 7 to P90.", "P90 sends Election with ID 90 to P3."]);
-    assert_eq!(run(&parse(RING), 1_000).kernel().resolve(Target::Leader), Some(Node(4)), "names alone change nothing");
+    assert_eq!(run(&parse(RING), 1_000).leader(), Some(Node(4)), "names alone change nothing");
 }
 
 #[test]
@@ -47,9 +47,9 @@ fn the_highest_live_id_wins_without_a_violation() {
             let recording = parse(&format!(
                 "{{ algorithm: {algorithm}, seed: {seed}, ids: [25, 90, 0, 40, 7], script: {script} }}"
             ));
-            assert_eq!(run(&recording, 9_999).kernel().resolve(Target::Leader), Some(Node(2)), "{algorithm}");
+            assert_eq!(run(&recording, 9_999).leader(), Some(Node(2)), "{algorithm}");
             let sim = run(&recording, 30_000);
-            assert_eq!(sim.kernel().resolve(Target::Leader), Some(Node(4)), "{algorithm}");
+            assert_eq!(sim.leader(), Some(Node(4)), "{algorithm}");
             assert!(!sim.invariants().iter().any(|one| matches!(one.verdict, Verdict::Violated(_))), "{algorithm}");
         }
     }

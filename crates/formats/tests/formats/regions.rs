@@ -96,14 +96,15 @@ fn one_action_crashes_or_restarts_a_region() {
     let failures =
         |sim: &dyn Simulation| sim.history().events().filter(|event| event.kind == EventKind::ActionFailed).count();
     let down = run(&recording, 2_000);
-    assert_eq!(down.kernel().statuses[..5], [Status::Down, Status::Down, Status::Up, Status::Up, Status::Up]);
+    let statuses = |sim: &dyn Simulation| sim.nodes().map(|node| node.status()).collect::<Vec<_>>();
+    assert_eq!(statuses(down.as_ref()), [Status::Down, Status::Down, Status::Up, Status::Up, Status::Up]);
     assert_eq!((down.history().actions.len(), failures(down.as_ref())), (2, 0));
     let restarted = run(&recording, 5_000);
-    assert_eq!((&restarted.kernel().statuses[..5], failures(restarted.as_ref())), (&[Status::Up; 5][..], 1));
+    assert_eq!((statuses(restarted.as_ref()), failures(restarted.as_ref())), (vec![Status::Up; 5], 1));
     let one_by_one =
         with_script("{ at: 1s, crash: 2 }, { at: 2s, crash: 1 }, { at: 5s, restart: 1 }, { at: 5s, restart: 2 }");
     let leaders = |recording| -> Vec<_> {
-        run(recording, 7_000).kernel().metrics.tenures.iter().map(|tenure| (tenure.process, tenure.from)).collect()
+        run(recording, 7_000).facts().tenures().iter().map(|tenure| (tenure.process, tenure.from)).collect()
     };
     assert_eq!(leaders(&recording), leaders(&one_by_one));
     assert!(leaders(&recording).len() > 1);
@@ -113,7 +114,7 @@ fn one_action_crashes_or_restarts_a_region() {
 fn an_isolated_region_keeps_its_own_links() {
     let recording = with_script("{ at: 1s, isolate: west }, { at: 3s, rejoin: west }");
     let sim = run(&recording, 2_900);
-    let network = &sim.kernel().network;
+    let network = sim.network();
     assert!(
         !network.is_cut(Node(3), Node(4))
             && network.is_cut(Node(1), Node(4))
@@ -122,14 +123,14 @@ fn an_isolated_region_keeps_its_own_links() {
     assert_eq!(network.cut_count, 16);
     let steps = explain(&Words::for_algorithm("raft"), sim.as_ref(), Question::NotLeader(Node(3))).steps;
     assert!(steps.iter().any(|step| step.text.contains("isolated west")), "{steps:?}");
-    assert_eq!(run(&recording, 3_000).kernel().network.cut_count, 0);
+    assert_eq!(run(&recording, 3_000).network().cut_count, 0);
 }
 
 #[test]
 fn link_actions_apply_to_every_link_between_regions() {
     let script = "{ at: 1s, cut: { from: east, to: west, one_way: true } }, { at: 1s, link: { from: 5, to: east, latency: 9ms } }";
     let sim = run(&with_script(script), 1_000);
-    let network = &sim.kernel().network;
+    let network = sim.network();
     assert!(network.cut_count == 4 && network.is_cut(Node(2), Node(3)) && !network.is_cut(Node(3), Node(2)));
     assert_eq!([network.latency(Node(2), Node(5)), network.latency(Node(5), Node(1))], [(9_000, 9_000); 2]);
 }
@@ -138,7 +139,7 @@ fn link_actions_apply_to_every_link_between_regions() {
 fn the_headline_gives_the_failover_time_and_the_write_latency() {
     for script in ["{ at: 1s, crash: east }", "{ at: 1s, isolate: east }"] {
         let sim = run(&with_script(script), 4_000);
-        let ended_at = sim.facts().availability.outages.all()[1].until.expect("a failover");
+        let ended_at = sim.facts().outage_periods().all()[1].until.expect("a failover");
         let (details, failover) = (details(sim.as_ref()), ended_at / MILLISECOND - 1_000);
         assert!(details.contains(&format!("The failover took {failover} ms.")), "{script}: {details}");
         assert!(details.contains("Write latency is now 140 ms."), "{script}: {details}");
@@ -207,7 +208,7 @@ fn layouts_place_the_nodes_and_survive_what_their_majorities_allow() {
         assert_round_trips(&Recording::new(scenario));
     }
     let sim = place(Layout::ThreeRegions, 5).expect("enough nodes").open().expect("a valid scenario");
-    let latency = |from, to| sim.kernel().network.latency(Node(from), Node(to)).1 / MILLISECOND;
+    let latency = |from, to| sim.network().latency(Node(from), Node(to)).1 / MILLISECOND;
     assert_eq!([latency(1, 2), latency(3, 2), latency(1, 5), latency(5, 4)], [1, 35, 40, 70]);
     assert_eq!(place(Layout::ThreeRegions, 2), None);
     assert_eq!(Layout::OneSite.apply(&with_script("{ at: 1s, crash: east }").scenario), None);
@@ -221,7 +222,7 @@ fn per_node_timeouts_and_link_delays_decide_the_first_election() {
     for (number, (low, high)) in (1..).zip([300, 150, 160, 280, 290].map(fixed)) {
         scenario.set_process_setting(Node(number), key, Some(Value::Range(low, high)));
     }
-    let winner = |scenario: &Scenario| run(&Recording::new(scenario.clone()), 400).kernel().metrics.tenures[0].process;
+    let winner = |scenario: &Scenario| run(&Recording::new(scenario.clone()), 400).facts().tenures()[0].process;
     scenario.network.latency = fixed(1);
     assert_eq!(winner(&scenario), Node(2));
     scenario.set_latency(Node(2).into(), NodeSet::up_to(5), Some(fixed(50)));

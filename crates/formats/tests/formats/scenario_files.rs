@@ -279,7 +279,7 @@ fn every_algorithm_runs_from_a_scenario_file() {
         assert_eq!(parse(&format_scenario_json(&recording)), recording);
         let mut simulation = recording.scenario.open_with_history(1 << 20).unwrap();
         headless::run(simulation.as_mut(), &mut Scheduler::new(&recording), &[], 60 * SECOND, |_| true);
-        assert!(!simulation.kernel().metrics.tenures.is_empty(), "{algorithm:?} elected no leader");
+        assert!(simulation.facts().has_had_leader(), "{algorithm:?} elected no leader");
         assert_eq!(simulation.history().digest(), digest(&recording, 60 * SECOND));
     }
 }
@@ -332,7 +332,7 @@ fn format_reference_lists_every_inspector_row() {
         let mut scheduler = Scheduler::new(&recording);
         for until in [5, 100, 250, 1_500, 2_500, 9_000] {
             headless::run(world.as_mut(), &mut scheduler, &[], ms(until), |_| true);
-            let topology = world.kernel().topology;
+            let topology = world.topology();
             for process in topology.nodes().chain((1..=topology.servers).map(ProcessId::Server)) {
                 for row in world.inspect(process).rows {
                     assert!(FORMAT_REFERENCE.contains(&format!("`{}`", row.id)), "{}: {}", algorithm.id(), row.id);

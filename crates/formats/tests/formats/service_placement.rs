@@ -5,7 +5,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::Layout;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{ProcessId, SECOND, Simulation, Target};
+use conclave_engine::sim::{ProcessId, SECOND, Simulation};
 use conclave_formats::document::parse_scenario;
 use conclave_formats::{ClusterForm, FormInput, Setup};
 use conclave_output::report::describe_run;
@@ -35,8 +35,8 @@ fn play(system: &str, regions: &str, script: &str) -> (String, Box<dyn Simulatio
 
 fn leader(system: &str, regions: &str, script: &str) -> Option<u8> {
     let (_, sim) = play(system, regions, script);
-    assert!(!sim.kernel().metrics.has_multiple_leaders(), "{script}");
-    sim.kernel().resolve(Target::Leader).map(ProcessId::number)
+    assert!(!sim.facts().has_rival_claims(), "{script}");
+    sim.leader().map(ProcessId::number)
 }
 
 fn row<'a>(report: &'a str, label: &str) -> &'a str {
@@ -78,7 +78,7 @@ fn the_side_with_the_majority_carries_on_when_sites_are_separated() {
     assert_eq!(leader(PATRONI, WITNESS, "{ at: 20s, cut: { from: north, to: south } }"), Some(1));
     assert_eq!(leader(PATRONI, WITNESS, "{ at: 20s, partition: [[north], [south, witness]] }"), Some(3));
     let (_, sim) = play(PATRONI, MAJORITY_IN_NORTH, "{ at: 20s, isolate: north }, { at: 30s, rejoin: north }");
-    assert_eq!(sim.kernel().network.cut_count, 0);
+    assert_eq!(sim.network().cut_count, 0);
 }
 
 #[test]

@@ -294,10 +294,10 @@ fn comparison_link_replays_both_runs() {
 #[test]
 fn comparison_link_omits_actions_on_a_single_message() {
     let mut player = Player::new(Recording::new(Scenario::new(raft()))).expect("a valid scenario");
-    while player.sim().kernel().flights.is_empty() {
+    while player.sim().messages_in_flight().next().is_none() {
         player.step();
     }
-    let flight = player.sim().kernel().flights[0].message;
+    let flight = player.sim().messages_in_flight().next().expect("a message").message;
     let message_id = MessageId { from: flight.from, to: flight.to, nth: flight.nth };
     player.apply_action(Fault::Drop(MessageSelector::One(message_id)));
     let other = Player::new(Recording::new(Scenario::new(raft()))).expect("a valid scenario");

@@ -2,10 +2,9 @@
 //! a node twice, must not count toward a goal like `available through 3 faults`.
 
 use super::allowance::is_fault;
-use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
-    Action, DiskConfig, Fault, Kernel, LinkConfig, MILLISECOND, MessageSelector, Micros, NodeSet, ProcessId, SECOND,
-    SettingScope, Status,
+    Action, DiskConfig, Fault, LinkConfig, MILLISECOND, MessageSelector, Micros, NodeSet, ProcessId, SECOND,
+    SettingScope, Simulation, Status,
 };
 use std::collections::BTreeSet;
 
@@ -49,16 +48,16 @@ pub struct Disruptions {
 
 impl Disruptions {
     /// Accounts for a simulation step that wasn't an action. A random pause can stop a process at any step.
-    pub fn observe_step(&mut self, kernel: &Kernel) {
-        if self.statuses != kernel.statuses {
-            self.refresh(kernel);
+    pub fn observe_step(&mut self, sim: &dyn Simulation) {
+        if !statuses(sim).eq(self.statuses.iter().copied()) {
+            self.refresh(sim);
         }
     }
 
     /// Accounts for an action that the simulation just applied. `caused_events` says whether any process reacted to it,
     /// and `was_available` whether a majority followed a working leader just before.
-    pub fn observe_action(&mut self, kernel: &Kernel, action: &Action, caused_events: bool, was_available: bool) {
-        let before = self.refresh(kernel);
+    pub fn observe_action(&mut self, sim: &dyn Simulation, action: &Action, caused_events: bool, was_available: bool) {
+        let before = self.refresh(sim);
         self.forget_brief_faults(action.at);
         if action.fault == Fault::Heal {
             self.standing_faults.retain(|fault| matches!(fault, Fault::ChangeSetting(..)));
@@ -71,11 +70,11 @@ impl Disruptions {
             return;
         }
         let is_crash = matches!(action.fault, Fault::Crash(_) | Fault::Wipe(_));
-        let has_just_stopped = |node| kernel.runtimes[kernel.topology.slot(node)].status_since == action.at;
+        let has_just_stopped = |node| sim.node(node).status_since() == action.at;
         let is_victim =
             |&node: &ProcessId| action.target == Some(node) || action.applies_to(node) && has_just_stopped(node);
-        let crashed: NodeSet = kernel.topology.nodes().filter(|node| is_crash && is_victim(node)).collect();
-        let was_leader = |node| kernel.runtimes[kernel.topology.slot(node)].role_when_stopped == Role::Leader;
+        let crashed: NodeSet = sim.topology().nodes().filter(|node| is_crash && is_victim(node)).collect();
+        let was_leader = |node| sim.node(node).stopped_as_leader();
         if crashed.nodes().any(was_leader) {
             added.clear();
         }
@@ -96,9 +95,9 @@ impl Disruptions {
     }
 
     /// Recomputes the cluster's current problems, such as unreachable nodes, and returns the previous set.
-    fn refresh(&mut self, kernel: &Kernel) -> BTreeSet<Impairment> {
-        self.statuses.clone_from(&kernel.statuses);
-        std::mem::replace(&mut self.impairments, find_impairments(kernel))
+    fn refresh(&mut self, sim: &dyn Simulation) -> BTreeSet<Impairment> {
+        self.statuses = statuses(sim).collect();
+        std::mem::replace(&mut self.impairments, find_impairments(sim))
     }
 
     /// Removes the faults that have been repaired within `MIN_FAULT_DURATION`.
@@ -141,14 +140,18 @@ impl Disruptions {
     }
 }
 
-fn find_impairments(kernel: &Kernel) -> BTreeSet<Impairment> {
-    let (topology, network) = (kernel.topology, &kernel.network);
-    let is_up = |process| kernel.statuses[topology.slot(process)] == Status::Up;
+fn statuses(sim: &dyn Simulation) -> impl Iterator<Item = Status> {
+    sim.topology().all().map(|process| sim.node(process).status())
+}
+
+fn find_impairments(sim: &dyn Simulation) -> BTreeSet<Impairment> {
+    let topology = sim.topology();
+    let network = sim.network();
+    let is_up = |process| sim.node(process).is_up();
     let mut found = BTreeSet::new();
-    let processes = || topology.all().filter(|&process| process != ProcessId::Store);
-    for from in processes() {
+    for from in topology.processes() {
         // A process without peers has only itself to talk to.
-        for to in processes().filter(|&to| to != from || topology.process_count() == 1) {
+        for to in topology.processes().filter(|&to| to != from || topology.process_count() == 1) {
             let overrides = network.link(from, to).overrides;
             if !is_up(from) || !is_up(to) || network.is_cut(from, to) {
                 found.insert(Impairment::Unreachable(from, to));
@@ -157,7 +160,8 @@ fn find_impairments(kernel: &Kernel) -> BTreeSet<Impairment> {
             }
         }
         if is_up(from) {
-            let (drift, disk) = (kernel.drift(topology.slot(from)), kernel.runtimes[topology.slot(from)].disk);
+            let drift = sim.node(from).clock_drift_ppm();
+            let disk = sim.node(from).disk().config;
             found.extend((drift != 0).then_some(Impairment::ClockDrift(from, drift)));
             found.extend((disk != DiskConfig::default()).then_some(Impairment::SlowDisk(from, disk)));
         }

@@ -92,7 +92,7 @@ impl GoalEvaluator {
                     tracker.update(simulation);
                     has_new_deadline = deadline.update(simulation);
                     done += 1;
-                    within_limits = done < limit && !is_overloaded(simulation.kernel());
+                    within_limits = done < limit && !is_overloaded(simulation);
                     within_limits && !has_new_deadline
                 },
             );
@@ -109,7 +109,10 @@ impl GoalEvaluator {
     }
 
     fn state(&self, tracked: &TrackedCriterion) -> ClauseState {
-        let (stats, now) = (&self.tracker.stats, self.now());
+        let stats = &self.tracker.stats;
+        let changes = &stats.leader_changes;
+        let facts = self.simulation.facts();
+        let now = self.now();
         let permanent = |is_achieved: bool| if is_achieved { ClauseState::Reached } else { ClauseState::Open };
         let provisional = |holds: bool| if holds { ClauseState::Holds } else { ClauseState::Open };
         let holds_unless = |has_failed: bool| if has_failed { ClauseState::Missed } else { ClauseState::Holds };
@@ -117,29 +120,25 @@ impl GoalEvaluator {
             Criterion::Condition(_, Timing::Once(_)) => permanent(tracked.was_true),
             Criterion::Condition(_, Timing::Never) => holds_unless(tracked.was_true),
             Criterion::Condition(_, Timing::AtEnd) => provisional(tracked.true_since.is_some()),
-            Criterion::LostWrites(count) => permanent(stats.max_lost_writes >= *count),
-            Criterion::StaleRead => {
-                permanent(!check_linearizability(&self.simulation.kernel().clients).stale_reads.is_empty())
-            }
+            Criterion::LostWrites(count) => permanent(facts.peak_lost_writes() >= *count),
+            Criterion::StaleRead => permanent(!check_linearizability(self.simulation.clients()).stale_reads.is_empty()),
             Criterion::SurvivesFaults(count) => provisional(stats.is_available && stats.faults_survived(now) >= *count),
-            Criterion::Failovers(count) => permanent(stats.leaders_replaced >= *count),
-            Criterion::LeaderChanges(count) => permanent(stats.leader_changes >= *count),
+            Criterion::Failovers(count) => permanent(changes.after_failure >= *count),
+            Criterion::LeaderChanges(count) => permanent(changes.since_first_fault >= *count),
             Criterion::Unavailable(duration) => {
                 // The wait for the first leader doesn't count.
-                let mut outages = self.simulation.facts().availability.without_majority.all().iter().skip(1);
+                let mut outages = facts.periods_without_majority().all().iter().skip(1);
                 permanent(outages.any(|outage| outage.length(now) >= *duration))
             }
             Criterion::UnavailableAtEnd => provisional(!stats.is_available),
             Criterion::CrashedNodes(count) => provisional(stats.disruptions.crashed_nodes() >= *count),
-            Criterion::OneLeaderAtEnd => {
-                provisional(stats.is_available && !self.simulation.kernel().metrics.has_multiple_leaders())
-            }
+            Criterion::OneLeaderAtEnd => provisional(stats.is_available && !facts.has_rival_claims()),
             Criterion::AtMostFaults(limit) => holds_unless(u64::from(self.faults) > *limit),
             Criterion::NoFaultsAfter(limit) => holds_unless(stats.last_fault_at > *limit),
-            Criterion::FailoverUnder(limit) if stats.longest_failover(now) >= *limit => ClauseState::Missed,
-            Criterion::FailoverUnder(_) => provisional(stats.failed_over()),
-            Criterion::UnnecessaryLeaderChange => permanent(stats.unnecessary_changes > 0),
-            Criterion::NoUnnecessaryLeaderChange => holds_unless(stats.unnecessary_changes > 0),
+            Criterion::FailoverUnder(limit) if changes.longest_failover(now) >= *limit => ClauseState::Missed,
+            Criterion::FailoverUnder(_) => provisional(changes.has_failed_over()),
+            Criterion::UnnecessaryLeaderChange => permanent(changes.unnecessary > 0),
+            Criterion::NoUnnecessaryLeaderChange => holds_unless(changes.unnecessary > 0),
             Criterion::Metric(metric) => {
                 provisional(metric.holds(self.simulation.as_ref(), self.recording.scenario.algorithm))
             }

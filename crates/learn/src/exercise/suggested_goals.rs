@@ -4,8 +4,7 @@ use super::allowance::is_fault;
 use super::grading::Exercise;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{Recording, UserAction};
-use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Fault, MILLISECOND, Micros, Status, Target};
+use conclave_engine::sim::{Fault, MILLISECOND, Micros, Target};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
@@ -101,12 +100,8 @@ fn irrelevant_runs(solution: &Recording) -> Vec<Recording> {
 fn followers_at(run: Recording, at: Micros) -> Vec<Target> {
     let Ok(mut player) = Player::new(run) else { return Vec::new() };
     player.seek(at);
-    let kernel = player.sim().kernel();
-    let followers = kernel.topology.nodes().filter(|&node| {
-        let slot = kernel.topology.slot(node);
-        kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role != Role::Leader
-    });
-    followers.take(MAX_FOLLOWERS).map(Target::Process).collect()
+    let followers = player.sim().nodes_where(|node| node.is_up() && !node.is_leader());
+    followers.nodes().take(MAX_FOLLOWERS).map(Target::Process).collect()
 }
 
 /// The same kind of fault with `follower` as its only victim, if there is such a fault.

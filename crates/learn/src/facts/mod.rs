@@ -11,8 +11,8 @@ pub(crate) use process_facts::resolve_name;
 
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::{
-    ClientHistory, Event, EventKind, Field, FieldKind, FlightState, LedgerEntry, MILLISECOND, MessageCounts, Micros,
-    ProcessId, Reason, Response, Settings, Simulation, Status, Target, Value, WriteOutcome, check_linearizability,
+    ClientHistory, Event, EventKind, Field, FieldKind, LedgerEntry, MILLISECOND, MessageCounts, Micros, Node,
+    ProcessId, Reason, Response, Settings, Simulation, Value, WriteOutcome, check_linearizability,
 };
 use conclave_text::{format_duration, format_nodes, format_number, format_percent, message_kind, read_value, t};
 use process_facts::process_fact;
@@ -49,17 +49,16 @@ impl Fact {
 
 /// The run's current value at `path`, such as `leader` or `N3.term`, or `None` if the path is unknown.
 pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
-    let kernel = sim.kernel();
     let (head, rest) = path.split_once('.').unwrap_or((path, ""));
-    let metrics = &kernel.metrics;
+    let facts = sim.facts();
     match (head, rest) {
         ("now", "") => number(sim.now() / MILLISECOND),
-        ("nodes", "") => number(u64::from(kernel.topology.nodes)),
-        ("quorum", "") => number(kernel.members.quorum() as u64),
-        ("up", "") => count(nodes(sim).filter(|&node| status(sim, node) == Status::Up)),
-        ("down", "") => count(nodes(sim).filter(|&node| status(sim, node) == Status::Down)),
-        ("down", "list") => list(nodes(sim).filter(|&node| status(sim, node) == Status::Down)),
-        ("leaders", _) => count_or_list(rest, nodes_with_role(sim, Role::Leader)),
+        ("nodes", "") => number(u64::from(sim.topology().nodes)),
+        ("quorum", "") => number(sim.members().quorum() as u64),
+        ("up", "") => count(sim.nodes_where(Node::is_up).nodes()),
+        ("down", "") => count(sim.nodes_where(Node::is_down).nodes()),
+        ("down", "list") => list(sim.nodes_where(Node::is_down).nodes()),
+        ("leaders", _) => count_or_list(rest, facts.claimed_leaders().nodes()),
         ("candidates", _) => count_or_list(rest, nodes_with_role(sim, Role::Candidate)),
         ("followers", _) => count_or_list(rest, followers(sim)),
         ("reign", "") => term(nodes(sim).filter_map(|node| sim.inspect(node).role_state.term).max()),
@@ -67,15 +66,15 @@ pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
             let chosen = sim.inspect(ProcessId::Node(1)).acceptor?.truly_chosen;
             Some(chosen.map_or(Fact::Empty, |(_, value)| Fact::Text(value)))
         }
-        ("tenures", "") => number(metrics.tenures.len() as u64),
-        ("leaderless", "") => text(format_duration(floor_to_ms(leaderless_time(sim)))),
-        ("two_leaders", "") => text(format_duration(floor_to_ms(metrics.multi_leader))),
-        ("two_leaders", "ms") => number(metrics.multi_leader / MILLISECOND),
+        ("tenures", "") => number(facts.tenures().len() as u64),
+        ("leaderless", "") => text(format_duration(floor_to_ms(facts.time_without_running_leader()))),
+        ("two_leaders", "") => text(format_duration(floor_to_ms(facts.time_with_rival_claims()))),
+        ("two_leaders", "ms") => number(facts.time_with_rival_claims() / MILLISECOND),
         ("since_fault", "") => text(format_duration(floor_to_ms(sim.now() - sim.history().actions.last()?.at))),
         ("acts", "") => number(sim.history().actions.len() as u64),
-        ("elections", "") => count_events(sim, |kind| is_transition_to(kind, Role::Candidate)),
-        ("answers", "stale") => number(check_linearizability(&kernel.clients).stale_reads.len() as u64),
-        ("answers", "found") => Some(last_read_value(&kernel.clients).map_or(Fact::Empty, Fact::Text)),
+        ("elections", "") => number(facts.elections().all().count() as u64),
+        ("answers", "stale") => number(check_linearizability(sim.clients()).stale_reads.len() as u64),
+        ("answers", "found") => Some(last_read_value(sim.clients()).map_or(Fact::Empty, Fact::Text)),
         ("answers", id) => count_events(
             sim,
             |kind| matches!(kind, EventKind::ClientResponse { response, .. } if response_id(response) == id),
@@ -90,8 +89,8 @@ pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
         ("promise", id) => status_ids::invariant_status_id(sim, id).map(|status_id| Fact::Text(status_id.into())),
         ("broken", "") => number(status_ids::violation_count(sim)),
         ("setting", key) => protocol_setting(sim, key),
-        ("wires", key) => setting(&kernel.network.config, key),
-        ("work", key) => setting(&kernel.workload, key),
+        ("wires", key) => setting(&sim.network().config, key),
+        ("work", key) => setting(&sim.workload(), key),
         _ => process_fact(sim, head, rest),
     }
 }
@@ -135,43 +134,21 @@ fn count_or_list(rest: &str, processes: impl Iterator<Item = ProcessId>) -> Opti
 }
 
 fn nodes(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> + use<> {
-    sim.kernel().topology.nodes()
-}
-
-pub fn status(sim: &dyn Simulation, process: ProcessId) -> Status {
-    sim.kernel().statuses[sim.kernel().topology.slot(process)]
+    sim.topology().nodes()
 }
 
 pub fn nodes_with_role(sim: &dyn Simulation, role: Role) -> impl Iterator<Item = ProcessId> {
-    let kernel = sim.kernel();
-    let is_match = move |&node: &ProcessId| {
-        status(sim, node) != Status::Down && kernel.role_states[kernel.topology.slot(node)].role == role
-    };
-    nodes(sim).filter(is_match)
+    sim.nodes_where(|node| !node.is_down() && node.role() == role).nodes()
 }
 
 /// Live nodes that follow the most recent leader.
 fn followers(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> {
-    let kernel = sim.kernel();
-    let leader = kernel.resolve(Target::Leader);
-    let is_follower = move |&node: &ProcessId| {
-        leader.is_some()
-            && leader != Some(node)
-            && status(sim, node) != Status::Down
-            && kernel.role_states[kernel.topology.slot(node)].leader == leader
-    };
-    nodes(sim).filter(is_follower)
+    let leader = sim.leader();
+    sim.nodes_where(|node| leader.is_some_and(|leader| leader != node.id()) && node.known_leader() == leader).nodes()
 }
 
 pub fn floor_to_ms(duration: Micros) -> Micros {
     duration / MILLISECOND * MILLISECOND
-}
-
-/// Total time without a leader, including any period still in progress.
-fn leaderless_time(sim: &dyn Simulation) -> Micros {
-    let mut metrics = sim.kernel().metrics.clone();
-    metrics.advance(sim.now());
-    metrics.leaderless
 }
 
 fn count_events(sim: &dyn Simulation, is_match: impl Fn(&EventKind) -> bool) -> Option<Fact> {
@@ -200,9 +177,9 @@ pub fn is_transition_to(kind: &EventKind, role: Role) -> bool {
 
 /// The total of one statistic (`counter`) for the message kinds in `kind`: an id, ids joined by `+`, or `all`.
 fn message_count(sim: &dyn Simulation, kind: &str, counter: fn(&MessageCounts) -> u64) -> Option<Fact> {
-    let count_kind = |index: u8| counter(&sim.kernel().message_counts(index));
+    let count_kind = |index: u8| counter(&sim.message_counts(index));
     if kind == "all" {
-        return number((0..sim.message_kinds().len() as u8).map(count_kind).sum());
+        return number(counter(&sim.total_message_counts()));
     }
     number(kind.split('+').map(|id| kind_index(sim, id).map(count_kind)).sum::<Option<u64>>()?)
 }
@@ -214,14 +191,14 @@ fn kind_index(sim: &dyn Simulation, id: &str) -> Option<u8> {
 /// Number of in-flight messages of this kind, or of any kind for `all`.
 fn in_flight_count(sim: &dyn Simulation, kind: &str) -> u64 {
     let index = kind_index(sim, kind);
-    let flights = sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+    let flights = sim.messages_in_flight();
     flights.filter(|flight| kind == "all" || Some(flight.message.kind) == index).count() as u64
 }
 
 /// Looks up a property of the most recent simulation step, for paths such as `step.delivered` or `step.reason`.
 fn step_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let history = sim.history();
-    let first = history.event(sim.kernel().step_event())?;
+    let first = history.event(sim.last_step().first_event)?;
     let mut events = (first.id..history.end()).filter_map(|id| history.event(id));
     let response = |event: &Event| match event.kind {
         EventKind::ClientResponse { response, .. } => Some(response_id(&response)),
@@ -245,7 +222,7 @@ fn step_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
 }
 
 fn store_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
-    let store = &sim.kernel().store;
+    let store = sim.store();
     let stats = &store.stats;
     let last = store.ledger.back();
     match key {
@@ -274,7 +251,7 @@ fn writer_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let (name, outcome) = key.split_once('.')?;
     let writer = resolve_name(sim, name)??;
     let is_match = |row: &&LedgerEntry| row.writer == writer && outcome_id(row.outcome) == outcome;
-    number(sim.kernel().store.ledger.iter().filter(is_match).count() as u64)
+    number(sim.store().ledger.iter().filter(is_match).count() as u64)
 }
 
 /// The id by which lesson assertions refer to the outcome of a write to the store, such as `accepted`.

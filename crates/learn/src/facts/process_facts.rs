@@ -1,35 +1,34 @@
 //! Facts about a single process, and the names (`N3`, `leader`) that refer to processes.
 
-use super::{Fact, floor_to_ms, list, nodes, number, process, status, status_ids, term, text};
+use super::{Fact, floor_to_ms, list, nodes, number, process, status_ids, term, text};
 use conclave_engine::scenarios::parse_process;
-use conclave_engine::sim::{DisplayValue, Inspection, ProcessId, Simulation, Status, Target, VoterStatus};
+use conclave_engine::sim::{DisplayValue, Inspection, ProcessId, Simulation, Target, VoterStatus};
 use conclave_text::format_duration;
 
 /// Resolves a name such as `N3`, `leader`, `winner` (the last node elected), `target` (of the last action) or `target2`
 /// (of the second action). Returns `Some(None)` if no process has that role now.
 pub fn resolve_name(sim: &dyn Simulation, name: &str) -> Option<Option<ProcessId>> {
-    let kernel = sim.kernel();
     let nth = |prefix: &str| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(1);
     let resolved = match name {
-        "leader" => kernel.resolve(Target::Leader),
-        "old_leader" => kernel.resolve(Target::OldLeader),
-        "candidate" => kernel.resolve(Target::Candidate),
-        "follower" => kernel.resolve(Target::Follower),
-        "followed" => kernel.resolve(Target::MostFollowed),
-        "winner" => kernel.metrics.tenures.last().map(|tenure| tenure.process),
+        "leader" => sim.leader(),
+        "old_leader" => sim.resolve(Target::OldLeader),
+        "candidate" => sim.resolve(Target::Candidate),
+        "follower" => sim.resolve(Target::Follower),
+        "followed" => sim.resolve(Target::MostFollowed),
+        "winner" => sim.facts().last_elected(),
         "target" => sim.history().actions.iter().rev().find_map(|action| action.target),
-        "highest" => kernel.labels.ids.highest(nodes(sim).filter(|&node| status(sim, node) != Status::Down)),
+        "highest" => sim.labels().ids.highest(nodes(sim).filter(|&node| !sim.node(node).is_down())),
         "impatient" => next_to_time_out(sim),
-        _ if let Some(index) = nth("winner") => kernel.metrics.tenures.get(index).map(|tenure| tenure.process),
+        _ if let Some(index) = nth("winner") => sim.facts().tenures().get(index).map(|tenure| tenure.process),
         _ if let Some(index) = nth("target") => sim.history().actions.get(index).and_then(|action| action.target),
-        _ => Some(parse_process(name)?).filter(|&process| kernel.topology.contains(process)),
+        _ => Some(parse_process(name)?).filter(|&process| sim.topology().contains(process)),
     };
     Some(resolved)
 }
 
 /// The running node whose timer expires first.
 fn next_to_time_out(sim: &dyn Simulation) -> Option<ProcessId> {
-    let running = nodes(sim).filter(|&node| status(sim, node) == Status::Up);
+    let running = nodes(sim).filter(|&node| sim.node(node).is_up());
     let deadlines = running.filter_map(|node| sim.inspect(node).timer_progress.map(|timer| (timer.due_at, node)));
     deadlines.filter(|&(due, _)| due >= sim.now()).min().map(|(_, node)| node)
 }
@@ -40,14 +39,13 @@ pub(super) fn process_fact(sim: &dyn Simulation, name: &str, key: &str) -> Optio
         return Some(process(resolved));
     }
     let Some(target) = resolved else { return Some(Fact::Empty) };
-    let kernel = sim.kernel();
     if target == ProcessId::Store {
         return None;
     }
     let inspection = sim.inspect(target);
-    let is_alive = status(sim, target) != Status::Down;
+    let is_alive = !sim.node(target).is_down();
     match key {
-        "status" => text(status_ids::status_id(status(sim, target)).into()),
+        "status" => text(status_ids::status_id(sim.node(target).status()).into()),
         "role" if !is_alive => text("down".into()),
         "role" => text(status_ids::role_id(inspection.role_state.role).into()),
         "title" => text(inspection.role_state.label_id.into()),
@@ -62,10 +60,10 @@ pub(super) fn process_fact(sim: &dyn Simulation, name: &str, key: &str) -> Optio
             Some(timer) => Fact::Text(format_duration(floor_to_ms(timer.due_at.saturating_sub(sim.now())))),
             None => Fact::Empty,
         }),
-        "drift" => text(kernel.drift(kernel.topology.slot(target)).to_string()),
+        "drift" => text(sim.node(target).clock_drift_ppm().to_string()),
         "strip" => text(inspection.log.iter().map(|cell| cell.number.to_string()).collect::<Vec<_>>().join(" ")),
         "strip.length" => number(inspection.log_start.saturating_sub(1) + inspection.log.len() as u64),
-        "zombie" => text(format_duration(floor_to_ms(kernel.metrics.stale_leader_time(target, sim.now())))),
+        "zombie" => text(format_duration(floor_to_ms(sim.facts().stale_time_of(target)))),
         _ => row_fact(&inspection, key),
     }
 }

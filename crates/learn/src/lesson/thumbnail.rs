@@ -47,11 +47,9 @@ impl TryFrom<String> for Thumbnail {
 
 impl Thumbnail {
     pub fn from_sim(sim: &dyn Simulation) -> Thumbnail {
-        let kernel = sim.kernel();
         let node_state = |process: ProcessId| {
-            let slot = kernel.topology.slot(process);
-            let role_state = kernel.role_states[slot];
-            let state = match (kernel.statuses[slot], role_state.role) {
+            let role_state = sim.node(process).role_state();
+            let state = match (sim.node(process).status(), role_state.role) {
                 (Status::Down, _) => NodeState::Down,
                 (Status::Paused, _) => NodeState::Paused,
                 (Status::Up, Role::Leader) => NodeState::Leader,
@@ -64,7 +62,7 @@ impl Thumbnail {
         let node_links = links.iter().filter(|link| link.a.is_node() && link.b.is_node());
         let cut_links =
             node_links.filter(|link| link.cut_a_to_b || link.cut_b_to_a).map(|link| (link.a.number(), link.b.number()));
-        Thumbnail { nodes: kernel.topology.nodes().map(node_state).collect(), cut_links: cut_links.collect() }
+        Thumbnail { nodes: sim.topology().nodes().map(node_state).collect(), cut_links: cut_links.collect() }
     }
 
     /// Parses a thumbnail from its text form, such as `L2 F2 F1 C3 X 1-2`.

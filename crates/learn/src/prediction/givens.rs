@@ -5,10 +5,10 @@ use super::fork::Fork;
 use super::node_choices::{format_message, node_detail};
 use super::questions::highest_token;
 use super::timeouts::{first_expiring_timeout, has_setting, is_timeout_race, leader_expiry, running_timeouts};
-use crate::facts::{floor_to_ms, status};
+use crate::facts::floor_to_ms;
 use conclave_engine::sim::{
-    Action, DISABLED_RULES_KEY, FencingMode, Field, Job, Micros, NetworkConfig, ProcessId, Settings, Simulation,
-    Status, Value, disabled_rule_ids,
+    Action, DISABLED_RULES_KEY, FencingMode, Field, Job, Micros, NetworkConfig, ProcessId, Settings, Simulation, Value,
+    disabled_rule_ids,
 };
 use conclave_text::{Words, describe_fault, format_duration, format_setting, t};
 
@@ -69,7 +69,7 @@ pub fn unlisted_nodes(fork: &Fork, kind: &str, choices: &[Choice]) -> Vec<String
         let spans = timeouts.map(|timeout| (timeout.node.to_string(), format_duration(floor_to_ms(timeout.remaining))));
         return spans.map(|(who, span)| t!("predict-fact-node-timeout", who, span)).collect();
     }
-    let nodes = sim.kernel().topology.nodes().filter(|&node| is_unlisted(node) && status(sim, node) == Status::Up);
+    let nodes = sim.topology().nodes().filter(|&node| is_unlisted(node) && sim.node(node).is_up());
     let details = nodes.map(|node| (node.to_string(), node_detail(fork, node, false)));
     let details = details.filter(|(_, detail)| !detail.is_empty());
     details.map(|(who, detail)| t!("predict-fact-node-state", who, detail)).collect()
@@ -78,10 +78,10 @@ pub fn unlisted_nodes(fork: &Fork, kind: &str, choices: &[Choice]) -> Vec<String
 /// The facts that a printed picture of a run leaves out: disabled rules and the state of the store.
 pub fn run_facts(words: &Words, sim: &dyn Simulation) -> Vec<String> {
     let mut facts = disabled_rules(words, sim);
-    let store = &sim.kernel().store;
+    let store = sim.store();
     if store.job != Job::None {
         // Tokens don't matter until the store checks them or a second leader can write.
-        if store.config.fencing != FencingMode::Off || sim.kernel().metrics.tenures.len() > 1 {
+        if store.config.fencing != FencingMode::Off || sim.facts().tenures().len() > 1 {
             facts.extend(store_state(sim));
         }
         let (accepted, rejected, corrupted) = (store.stats.accepted, store.stats.rejected, store.stats.corrupted);
@@ -99,14 +99,14 @@ fn disabled_rules(words: &Words, sim: &dyn Simulation) -> Vec<String> {
 /// Describes those of the settings in `ids` that the algorithm has.
 fn settings(words: &Words, sim: &dyn Simulation, ids: &[&str]) -> Vec<String> {
     // Scenarios choose the first leader by giving N1 a shorter timeout, so read the last node's settings.
-    let node = ProcessId::Node(sim.kernel().topology.nodes);
+    let node = ProcessId::Node(sim.topology().nodes);
     let fields = sim.setting_fields().iter().filter(|field| ids.contains(&field.id));
     fields.map(|field| describe_setting(words, field, sim.setting(node, field.key))).collect()
 }
 
 fn latency(words: &Words, sim: &dyn Simulation) -> Option<String> {
     let field = NetworkConfig::FIELDS.iter().find(|field| field.id == "latency")?;
-    Some(describe_setting(words, field, sim.kernel().network.config.value(field.key)))
+    Some(describe_setting(words, field, sim.network().config.value(field.key)))
 }
 
 fn describe_setting(words: &Words, field: &Field, value: Value) -> String {
@@ -126,7 +126,7 @@ fn describe_countdown(before: &dyn Simulation, after: &Fork) -> Option<String> {
 }
 
 fn store_state(sim: &dyn Simulation) -> [String; 2] {
-    let fencing = match sim.kernel().store.config.fencing {
+    let fencing = match sim.store().config.fencing {
         FencingMode::Off => t!("predict-fact-fencing-off"),
         _ => t!("predict-fact-fencing-on"),
     };

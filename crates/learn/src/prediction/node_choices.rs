@@ -3,7 +3,7 @@
 use super::fork::Fork;
 use super::node_table::{deciding_rows, format_row};
 use super::timeouts::{is_timeout_race, running_timeouts};
-use crate::facts::{floor_to_ms, is_transition_to, status};
+use crate::facts::{floor_to_ms, is_transition_to};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{EventKind, ProcessId, Status};
@@ -21,7 +21,7 @@ pub fn format_message(id: &str, values: &[(&str, String)]) -> String {
 /// the values by which the algorithm ranks it.
 pub fn node_detail(fork: &Fork, node: ProcessId, shows_timeout: bool) -> String {
     let sim = fork.sim.as_ref();
-    match status(sim, node) {
+    match sim.node(node).status() {
         Status::Down => return format_message("choice.node.down", &[]),
         Status::Paused => return format_message("choice.node.paused", &[]),
         Status::Up => {}
@@ -55,7 +55,7 @@ pub fn node_detail(fork: &Fork, node: ProcessId, shows_timeout: bool) -> String 
 /// expect it to win), then the rest in order.
 pub fn pick_nodes(fork: &Fork, preferred: &[Option<ProcessId>], max: usize) -> Vec<ProcessId> {
     let mut chosen: Vec<ProcessId> = Vec::new();
-    let nodes = || fork.sim.kernel().topology.nodes();
+    let nodes = || fork.sim.topology().nodes();
     for process in preferred.iter().flatten().copied().chain(nodes().last()).chain(nodes()) {
         if chosen.len() < max && process.is_node() && !chosen.contains(&process) {
             chosen.push(process);
@@ -79,7 +79,7 @@ pub fn explain_loss(fork: &Fork, node: ProcessId) -> Option<String> {
         }
         _ => None,
     });
-    let is_down = status(fork.sim.as_ref(), node) == Status::Down;
+    let is_down = fork.sim.node(node).status() == Status::Down;
     Some(match (is_down, refusal, candidacy) {
         (true, _, None) => format_message("why.down", &[("who", name)]),
         _ if !is_timeout_race(fork.sim.as_ref()) => return None,

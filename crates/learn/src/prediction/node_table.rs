@@ -1,7 +1,7 @@
 //! Tabulates the state of each node for paper, where a reader can't inspect a node or watch its timer.
 
 use super::timeouts::{is_timeout_race, running_timeouts};
-use crate::facts::{floor_to_ms, status};
+use crate::facts::floor_to_ms;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{CoordinationState, DisplayValue, Inspection, ProcessId, Simulation, Status};
 use conclave_text::inspector::format_value;
@@ -20,7 +20,7 @@ pub struct NodeTable {
 impl NodeTable {
     /// The table for a run's current state. It omits the inspector rows in `omitted`, and columns that are empty.
     pub fn new(words: &Words, sim: &dyn Simulation, omitted: &[&str]) -> NodeTable {
-        let nodes: Vec<ProcessId> = sim.kernel().topology.nodes().collect();
+        let nodes: Vec<ProcessId> = sim.topology().nodes().collect();
         let inspections: Vec<Inspection> = nodes.iter().map(|&node| sim.inspect(node)).collect();
         let state = |(&node, inspection): (&ProcessId, &Inspection)| {
             // A Kafka broker may still believe that it is in sync after the controller has removed it from the ISR.
@@ -29,7 +29,7 @@ impl NodeTable {
                 Role::Follower if is_in_sync => words.name("title", "follower"),
                 _ => role_title(words, &inspection.role_state),
             };
-            Some(match status(sim, node) {
+            Some(match sim.node(node).status() {
                 Status::Up => role,
                 Status::Paused => t!("worksheet-state-paused", role),
                 Status::Down => t!("worksheet-state-crashed").into(),

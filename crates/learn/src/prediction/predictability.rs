@@ -55,7 +55,7 @@ fn is_clearly_less(shorter: Micros, longer: Micros, min_gap: Micros) -> bool {
 }
 
 fn round_trip(sim: &dyn Simulation) -> Micros {
-    2 * sim.kernel().network.config.latency.1
+    2 * sim.network().config.latency.1
 }
 
 fn next_with_role(after: &Fork, role: Role) -> Option<ProcessId> {
@@ -113,7 +113,7 @@ fn is_clearly_in_range(before: &dyn Simulation, after: &Fork, elapsed: Micros) -
 fn has_steady_leader_count(after: &Fork, delay: Micros) -> bool {
     let margin = delay * MARGIN_PERCENT / 100;
     let Ok(mut fork) = Fork::at(&after.recording, after.moment) else { return false };
-    let count = |sim: &dyn Simulation| nodes_with_role(sim, Role::Leader).count();
+    let count = |sim: &dyn Simulation| sim.facts().claimed_leaders().len();
     fork.run_until(delay - margin, |_| false);
     let expected = count(fork.sim.as_ref());
     !fork.run_until(delay + margin, |sim| count(sim) != expected)
@@ -122,9 +122,9 @@ fn has_steady_leader_count(after: &Fork, delay: Micros) -> bool {
 /// Whether a learner can deduce the store's response to a write from its fencing token, the highest token so far and
 /// the fencing setting.
 fn follows_from_tokens(before: &dyn Simulation, after: &Fork) -> bool {
-    let Some(write) = after.sim.kernel().store.ledger.back() else { return false };
+    let Some(write) = after.sim.store().ledger.back() else { return false };
     let is_stale = write.token < highest_token(before);
-    let is_fenced = before.kernel().store.config.fencing != FencingMode::Off;
+    let is_fenced = before.store().config.fencing != FencingMode::Off;
     match write.outcome {
         WriteOutcome::Accepted | WriteOutcome::Duplicate => !is_stale,
         WriteOutcome::Rejected => is_stale && is_fenced,

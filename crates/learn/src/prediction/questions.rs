@@ -8,8 +8,8 @@ use super::{Choice, HORIZON, MAX_CHOICES, Question};
 use crate::facts::{floor_to_ms, is_transition_to, nodes_with_role};
 use conclave_engine::sim::cluster::term_and_role::{FencingToken, Role};
 use conclave_engine::sim::{
-    EventId, EventKind, Flight, FlightState, MILLISECOND, Micros, ProcessId, QuorumCount, RequestId, Response, SECOND,
-    ShortText, Simulation, Target, VoterStatus, WriteOutcome,
+    EventId, EventKind, Flight, MILLISECOND, Micros, ProcessId, QuorumCount, RequestId, Response, SECOND, ShortText,
+    Simulation, Target, VoterStatus, WriteOutcome,
 };
 use conclave_formats::document::parse_duration;
 use conclave_text::{format_duration, format_instant, format_nodes, message_kind, sentence_case, t};
@@ -30,9 +30,9 @@ fn which_node(mut fork: Fork, kind: &str, role: Role) -> QuestionResult {
     let shows_timeout = role == Role::Candidate || is_timeout_race(fork.sim.as_ref());
     let next_timeout = running_timeouts(fork.sim.as_ref()).into_iter().min_by_key(|timeout| timeout.remaining);
     let next_timeout = next_timeout.map(|timeout| timeout.node);
-    let last_leader = fork.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
+    let last_leader = fork.sim.facts().last_elected();
     let details: Vec<(ProcessId, String)> =
-        fork.sim.kernel().topology.nodes().map(|node| (node, node_detail(&fork, node, shows_timeout))).collect();
+        fork.sim.topology().nodes().map(|node| (node, node_detail(&fork, node, shows_timeout))).collect();
     let from = fork.moment.events;
     fork.run_until(HORIZON, |sim| {
         let mut events = sim.history().events().rev().take_while(|event| event.id >= from && !event.starts_step);
@@ -104,9 +104,7 @@ pub fn write(mut fork: Fork) -> QuestionResult {
     let mut write_id = last_write.filter(|&id| !history.events().any(|event| is_response_to(&event.kind, id)));
     fork.run_until(CLIENT_TIMEOUT, |sim| {
         let history = sim.history();
-        let step_events = history.events().rev().take_while(|event| !event.starts_step);
-        let mut step_events = step_events.chain(history.event(sim.kernel().step_event()));
-        write_id = write_id.or_else(|| step_events.find_map(|event| write_request_id(&event.kind)));
+        write_id = write_id.or_else(|| sim.last_step_events().find_map(|event| write_request_id(&event.kind)));
         write_id.is_some_and(|id| history.events().rev().take(64).any(|event| is_response_to(&event.kind, id)))
     });
     let Some(write_id) = write_id else { return Err(PredictionError::NoWrite) };
@@ -114,7 +112,7 @@ pub fn write(mut fork: Fork) -> QuestionResult {
         EventKind::ClientResponse { id, response } if id == write_id => Some((event, response)),
         _ => None,
     });
-    let value = fork.sim.kernel().clients.request(write_id).map(|write| ShortText::from_u64(write.value).to_string());
+    let value = fork.sim.clients().request(write_id).map(|write| ShortText::from_u64(write.value).to_string());
     let deciding_event = response.map(|(event, _)| event.id);
     let (correct, feedback) = match response {
         Some((event, response)) => {
@@ -142,7 +140,7 @@ pub fn write(mut fork: Fork) -> QuestionResult {
 
 /// Asks how many votes the current candidate gets.
 pub fn votes(mut fork: Fork) -> QuestionResult {
-    let candidate = fork.sim.kernel().resolve(Target::Candidate).ok_or(PredictionError::NoCandidate)?;
+    let candidate = fork.sim.resolve(Target::Candidate).ok_or(PredictionError::NoCandidate)?;
     let inspection = fork.sim.inspect(candidate);
     let tally = inspection.quorum.filter(|tally| tally.binding).ok_or(PredictionError::NoVotes)?;
     let (term, needed) = (inspection.role_state.term, usize::from(tally.needed));
@@ -162,7 +160,7 @@ pub fn votes(mut fork: Fork) -> QuestionResult {
         let count = inspection.quorum.as_ref().map_or(0, count_votes);
         if count > max_votes {
             max_votes = count;
-            last_vote = Some(sim.kernel().step_event());
+            last_vote = Some(sim.last_step().first_event);
         }
         false
     });
@@ -186,8 +184,7 @@ pub fn votes(mut fork: Fork) -> QuestionResult {
 
 /// The messages to offer as choices, in order of arrival. Only the first of each kind on each link is included.
 pub(super) fn next_flights(sim: &dyn Simulation) -> Vec<Flight> {
-    let mut flights: Vec<Flight> =
-        sim.kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight).copied().collect();
+    let mut flights: Vec<Flight> = sim.messages_in_flight().copied().collect();
     flights.sort_by_key(|flight| (flight.arrives_at, flight.sent_event));
     let mut seen = BTreeSet::new();
     flights.retain(|flight| seen.insert((flight.message.from, flight.message.to, flight.message.kind)));
@@ -245,9 +242,9 @@ pub(super) fn leaders_delay(text: &str) -> Result<Micros, PredictionError> {
 pub fn leaders(mut fork: Fork, after: &str) -> QuestionResult {
     let after = leaders_delay(after)?;
     fork.run_until(after, |_| false);
-    let current_leaders: Vec<ProcessId> = nodes_with_role(fork.sim.as_ref(), Role::Leader).collect();
+    let current_leaders: Vec<ProcessId> = fork.sim.facts().claimed_leaders().nodes().collect();
     let from = fork.moment.at;
-    let tenures = &fork.sim.kernel().metrics.tenures;
+    let tenures = fork.sim.facts().tenures();
     let changes = tenures.iter().flat_map(|t| [Some((t.from, t.process)), t.until.map(|until| (until, t.process))]);
     let last_change = changes.flatten().filter(|&(at, _)| at > from).max();
     let deciding_event = last_change.and_then(|(at, process)| {
@@ -263,21 +260,21 @@ pub fn leaders(mut fork: Fork, after: &str) -> QuestionResult {
 
 /// The highest fencing token that the store has seen, whether or not it enforces fencing.
 pub(super) fn highest_token(sim: &dyn Simulation) -> Option<FencingToken> {
-    let store = &sim.kernel().store;
+    let store = sim.store();
     store.ledger.iter().filter_map(|write| write.token).chain(store.highest_token).max()
 }
 
 /// Builds a question about whether the store accepts or rejects the next write that it receives.
 pub fn store(mut fork: Fork) -> QuestionResult {
     let write_count = |sim: &dyn Simulation| {
-        let stats = &sim.kernel().store.stats;
+        let stats = &sim.store().stats;
         stats.accepted + stats.rejected
     };
     let before = write_count(fork.sim.as_ref());
     if !fork.run_until(HORIZON, |sim| write_count(sim) > before) {
         return Err(PredictionError::NoStoreWrite);
     }
-    let store = &fork.sim.kernel().store;
+    let store = fork.sim.store();
     let Some(row) = store.ledger.back() else { return Err(PredictionError::StoreEmpty) };
     let (correct, id) = match row.outcome {
         WriteOutcome::Accepted | WriteOutcome::Duplicate => (0, "accepted"),
@@ -290,7 +287,7 @@ pub fn store(mut fork: Fork) -> QuestionResult {
     let make_choice =
         |id: &str| choice(format_message(&format!("choice.store.{id}"), &[]), String::new(), feedback.clone());
     let choices = vec![make_choice("accepted"), make_choice("refused"), make_choice("damage")];
-    let event = fork.sim.kernel().step_event();
+    let event = fork.sim.last_step().first_event;
     let prompt = match row.token {
         Some(token) => t!("predict-ask-store-token", who = row.writer, token = token.to_string()),
         None => t!("predict-ask-store", who = row.writer),
@@ -316,9 +313,9 @@ pub(super) fn bucket_bounds(elapsed: Micros) -> (Micros, Micros) {
 /// Asks how long it takes to elect the next leader.
 pub fn how_long(mut fork: Fork) -> QuestionResult {
     let from = fork.moment.at;
-    let seed = fork.sim.kernel().seed;
-    let before = fork.sim.kernel().metrics.tenures.len();
-    fork.run_until(HORIZON, |sim| sim.kernel().metrics.tenures.len() > before);
+    let seed = fork.sim.seed();
+    let before = fork.sim.facts().tenures().len();
+    fork.run_until(HORIZON, |sim| sim.facts().tenures().len() > before);
     let (process, event, at) = first_transition(&fork, Role::Leader).ok_or(PredictionError::NoLeader)?;
     let elapsed = at - from;
     let bucket = bucket_of(elapsed);

@@ -15,7 +15,7 @@ const MAX_VALUES: usize = 2;
 
 /// Asks what the pending read returns, or the next read if none is pending.
 pub fn read(mut fork: Fork) -> QuestionResult {
-    let clients = &fork.sim.kernel().clients;
+    let clients = fork.sim.clients();
     let before = clients.count();
     let pending =
         clients.all().filter(|(_, request)| request.is_read && request.outcome == RequestOutcome::Pending).last();
@@ -25,10 +25,10 @@ pub fn read(mut fork: Fork) -> QuestionResult {
         pending.or_else(next)
     };
     fork.run_until(CLIENT_TIMEOUT, |sim| {
-        let clients = &sim.kernel().clients;
+        let clients = sim.clients();
         find_read(clients).and_then(|id| clients.request(id)).is_some_and(|request| request.completed.is_some())
     });
-    let clients = &fork.sim.kernel().clients;
+    let clients = fork.sim.clients();
     let id = find_read(clients).ok_or(PredictionError::NoRead)?;
     let request = *clients.request(id).ok_or(PredictionError::NoRead)?;
     let returned = read_value(&request);

@@ -1,9 +1,7 @@
 //! Finds the timer whose expiry makes a node start an election.
 
 use super::fork::Fork;
-use crate::facts::status;
-use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{EventKind, Micros, ProcessId, Simulation, Status};
+use conclave_engine::sim::{EventKind, Micros, ProcessId, Simulation};
 
 /// Settings that exist only in algorithms where the first node to time out usually wins.
 const RACE_SETTINGS: [&str; 2] = ["election_timeout", "window"];
@@ -19,19 +17,17 @@ pub struct Timeout {
 
 /// The timeouts of all running nodes other than leaders, in node order.
 pub fn running_timeouts(sim: &dyn Simulation) -> Vec<Timeout> {
-    let kernel = sim.kernel();
     let timeout = |node: ProcessId| {
-        let slot = kernel.topology.slot(node);
-        if status(sim, node) != Status::Up || kernel.role_states[slot].role == Role::Leader {
+        if !sim.node(node).is_up() || sim.node(node).is_leader() {
             return None;
         }
         sim.failure_detectors().iter().find_map(|name| {
             let timer = sim.timer_names().iter().position(|other| other == name)? as u8;
-            let remaining = kernel.timers.state(slot, timer)?.due.saturating_sub(sim.now());
+            let remaining = sim.node(node).timer_due_at(timer)?.saturating_sub(sim.now());
             Some(Timeout { node, timer, remaining })
         })
     };
-    kernel.topology.nodes().filter_map(timeout).collect()
+    sim.topology().nodes().filter_map(timeout).collect()
 }
 
 /// Whether `timeout` expired when it was due, without being reset first. `after` is a copy of the run that was
@@ -52,8 +48,8 @@ pub fn first_expiring_timeout(before: &dyn Simulation, after: &Fork) -> Option<M
 
 /// The earliest time from now at which a running process can consider the leader's lease or session expired.
 pub fn leader_expiry(sim: &dyn Simulation) -> Option<Micros> {
-    let processes = sim.kernel().topology.all().filter(|&process| process != ProcessId::Store);
-    let running = processes.filter(|&process| status(sim, process) == Status::Up);
+    let processes = sim.topology().processes();
+    let running = processes.filter(|&process| sim.node(process).is_up());
     running.filter_map(|process| sim.inspect(process).leader_expiry?.1.checked_sub(sim.now())).min()
 }
 

@@ -36,7 +36,7 @@ impl Configuration<'_> {
             Requirement::On(id) => self.is_on(id),
             Requirement::Off(id) => !self.is_on(id),
             Requirement::OnAnyNode(id) => {
-                self.sim.kernel().topology.nodes().any(|process| Configuration { process, ..*self }.is_on(id))
+                self.sim.topology().nodes().any(|process| Configuration { process, ..*self }.is_on(id))
             }
             Requirement::AtLeast(id, minimum) => matches!(self.setting(id), Some(Value::Count(n)) if n >= minimum),
             Requirement::Is(id, choice) => self.choice(id) == Some(choice),

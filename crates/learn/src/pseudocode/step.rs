@@ -19,8 +19,7 @@ pub(super) struct State {
 
 impl State {
     pub fn capture(sim: &dyn Simulation, process: ProcessId) -> State {
-        let kernel = sim.kernel();
-        let disk_idle_at = kernel.runtimes[kernel.topology.slot(process)].disk_free_at;
+        let disk_idle_at = sim.node(process).disk().busy_until;
         State { inspection: sim.inspect(process), disk_idle_at }
     }
 
@@ -129,7 +128,7 @@ impl Step<'_> {
 
     /// The IDs that Ring and Bully compare.
     pub fn ids(&self) -> &NodeIds {
-        &self.sim.kernel().labels.ids
+        &self.sim.labels().ids
     }
 
     pub fn sent(&self) -> impl Iterator<Item = (&'static MessageKind, &MessageRef)> {

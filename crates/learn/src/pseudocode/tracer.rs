@@ -104,7 +104,7 @@ impl Tracer {
     /// node's listing.
     pub fn rows(&self, process: Option<ProcessId>) -> Vec<Row> {
         let sim = self.replay.sim.as_ref();
-        let process = process.filter(|&process| sim.kernel().topology.contains(process)).unwrap_or(ProcessId::Node(1));
+        let process = process.filter(|&process| sim.topology().contains(process)).unwrap_or(ProcessId::Node(1));
         let scripted = self.recording.scenario.script.iter().map(|entry| &entry.action);
         let mut actions = scripted.chain(self.recording.actions.iter().map(|action| &action.fault));
         let has_transfers = actions.any(|action| matches!(action, Fault::Transfer { .. }));
@@ -113,7 +113,7 @@ impl Tracer {
 
     /// The pseudocode lines that `process` has run recently, or `None` if it isn't a node or server of this run.
     pub fn activity(&self, process: ProcessId) -> Option<&Activity> {
-        let topology = self.replay.sim.kernel().topology;
+        let topology = self.replay.sim.topology();
         let slot = topology.contains(process).then(|| topology.slot(process))?;
         self.replay.processes.get(slot).map(|traced| &traced.activity)
     }
@@ -137,7 +137,7 @@ impl Tracer {
                 let moment = Moment { at: ahead.sim.now(), steps: ahead.steps() };
                 return NextExecution::Found { moment, process: *runner };
             }
-            if ahead.steps() >= last_step || is_overloaded(ahead.sim.kernel()) {
+            if ahead.steps() >= last_step || is_overloaded(ahead.sim.as_ref()) {
                 break;
             }
         }
@@ -168,7 +168,7 @@ impl Replay {
     fn start(recording: &Recording) -> Option<Replay> {
         let listing = Listing::for_algorithm(recording.scenario.algorithm)?;
         let sim = recording.scenario.open_with_history(HISTORY_CAPACITY).ok()?;
-        let processes = vec![TracedProcess::default(); sim.kernel().topology.process_count()];
+        let processes = vec![TracedProcess::default(); sim.topology().process_count()];
         let scheduler = Scheduler::new(recording);
         let mut replay = Replay { listing, sim, scheduler, processes, last_decider: None, last_run: None };
         replay.trace_events_since(0);
@@ -203,7 +203,7 @@ impl Replay {
     }
 
     fn capture_states(&mut self) {
-        let topology = self.sim.kernel().topology;
+        let topology = self.sim.topology();
         for (traced, process) in self.processes.iter_mut().zip(topology.all()) {
             traced.state = Rc::new(State::capture(self.sim.as_ref(), process));
         }
@@ -219,7 +219,7 @@ impl Replay {
         let wakes_node = |event: &Event| matches!(event.kind, EventKind::Started { .. } | EventKind::Resumed { .. });
         for events in events.chunk_by(|_, next| !(next.starts_step || is_cluster_wide && wakes_node(next))) {
             let me = events[0].process;
-            let Some(traced) = self.processes.get_mut(sim.kernel().topology.slot(me)) else {
+            let Some(traced) = self.processes.get_mut(sim.topology().slot(me)) else {
                 // An action without a target, such as a setting change, is recorded at the store.
                 may_affect_others |= matches!(events[0].kind, EventKind::Action { .. });
                 continue;

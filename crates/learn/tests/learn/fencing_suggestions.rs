@@ -5,7 +5,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{
-    Fault, FencingMode, Job, MILLISECOND, Micros, ProcessId, ResumeOrder, SECOND, Status, Target, WriteStats,
+    Fault, FencingMode, Job, MILLISECOND, Micros, ProcessId, ResumeOrder, SECOND, Target, WriteStats,
 };
 use conclave_formats::{CLUSTER_SIZES, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
@@ -52,19 +52,19 @@ impl User {
     /// Presses the button for `suggestion` now.
     fn click(&mut self, suggestion: Suggestion) {
         if suggestion == Suggestion::Pause {
-            let leader = self.player.sim().kernel().resolve(Target::Leader).expect("a leader");
+            let leader = self.player.sim().leader().expect("a leader");
             assert!(advance_to_next_write(&mut self.player, leader));
         }
-        let kernel = self.player.sim().kernel();
-        let resolve = |target| Target::Process(kernel.resolve(target).expect("there is one"));
-        let is_down = |process: &ProcessId| kernel.statuses[kernel.topology.slot(*process)] == Status::Down;
+        let sim = self.player.sim();
+        let resolve = |target| Target::Process(sim.resolve(target).expect("there is one"));
+        let is_down = |process: &ProcessId| sim.node(*process).is_down();
         let fault = match suggestion {
             Suggestion::Pause => Fault::Pause(resolve(Target::Leader)),
             Suggestion::Resume | Suggestion::ResumeAndRetry => {
                 Fault::Resume(resolve(Target::OldLeader), ResumeOrder::Random)
             }
             Suggestion::Restart => {
-                Fault::Restart(Target::Process(kernel.topology.nodes().find(is_down).expect("a node is down")))
+                Fault::Restart(Target::Process(sim.topology().nodes().find(is_down).expect("a node is down")))
             }
             Suggestion::Heal => Fault::Heal,
             other => panic!("unexpected suggestion {other:?} after {:?}", self.actions),
@@ -102,12 +102,12 @@ impl User {
         recording.scenario = recording.scenario.with_correct_fencing();
         let mut fenced = Player::without_timeline(recording).expect("valid scenario");
         fenced.advance(self.player.now() + SECOND);
-        let stats = fenced.sim().kernel().store.stats;
+        let stats = fenced.sim().store().stats;
         assert!(stats.rejected > 0 && stats.corrupted == 0, "{context}, with fencing: {stats:?}");
     }
 
     fn damage(&self) -> WriteStats {
-        self.player.sim().kernel().store.stats
+        self.player.sim().store().stats
     }
 }
 
@@ -140,7 +140,7 @@ fn following_suggestions_shows_damage_and_then_rejection() {
                 let player = Player::without_timeline(setup.recording()).expect("valid scenario");
                 let mut user = User { player, actions: Vec::new() };
                 user.player.advance(setup.first_election_time() + 300 * MILLISECOND + seed as u64 * 70 * MILLISECOND);
-                let leader = user.player.sim().kernel().resolve(Target::Leader);
+                let leader = user.player.sim().leader();
                 if let Some(fault) = leader.and_then(|leader| initial_faults(leader, nodes).swap_remove(fault_index)) {
                     user.inject(fault);
                 }

@@ -65,7 +65,7 @@ fn stage_texts(sim: &dyn Simulation, layers: Layers) -> Vec<String> {
     let options = StageOptions { layers, boxes: Boxes::ALL, ..StageOptions::sized(936.0, 488.0) };
     let picture = Picture::new(StageState::from_sim(sim), &options);
     let mut messages = Vec::new();
-    collect_visible_messages(sim.kernel(), sim.now(), &mut messages);
+    collect_visible_messages(sim, sim.now(), &mut messages);
     let sprites = picture.sprites(&messages);
     let markup = picture.render(&sprites, sim.now());
     let drawn = markup.split('<').filter_map(|tag| Some(tag.split_once('>')?.1.to_owned()));

@@ -4,7 +4,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::Layout;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{Fault, FencingMode, Job, MILLISECOND, ProcessId, ResumeOrder, SECOND, Status, Target};
+use conclave_engine::sim::{Fault, FencingMode, Job, MILLISECOND, ProcessId, ResumeOrder, SECOND, Target};
 use conclave_formats::{CLUSTER_SIZES, ClusterForm, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_learn::suggestion::{Suggestion, adapt_for_store, crashed_service_region, is_partitioned, suggest_next};
@@ -41,19 +41,19 @@ fn wait_for_suggestion(player: &mut Player) -> Suggestion {
 
 /// Does what the suggested button does.
 fn follow(player: &mut Player, setup: &Setup, suggestion: Suggestion) {
-    let kernel = player.sim().kernel();
-    let is_down = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Down;
+    let sim = player.sim();
+    let is_down = |node: &ProcessId| sim.node(*node).is_down();
     let fault = match suggestion {
         Suggestion::StartWorkload => return *player = start_selling_seats(setup),
         Suggestion::Crash => Fault::Crash(Target::Leader),
-        Suggestion::Restart => match kernel.topology.nodes().find(is_down) {
+        Suggestion::Restart => match sim.topology().nodes().find(is_down) {
             Some(node) => Fault::Restart(Target::Process(node)),
             None => Fault::Resume(Target::Leader, ResumeOrder::TimersFirst),
         },
         Suggestion::Partition => Fault::Partition(vec![Vec::new(), vec![Target::Leader]]),
         Suggestion::Heal => Fault::Heal,
         Suggestion::Pause => {
-            let leader = kernel.resolve(Target::Leader).expect("a leader");
+            let leader = sim.leader().expect("a leader");
             advance_to_next_write(player, leader);
             Fault::Pause(Target::Leader)
         }
@@ -83,13 +83,13 @@ fn hints_lead_to_a_crash_a_partition_a_seat_sold_twice_and_fencing() {
         }
         let context = context(&followed);
         assert_eq!(followed, TOUR, "{context}");
-        assert!(player.sim().kernel().store.stats.lost_updates > 0, "{context}");
+        assert!(player.sim().store().stats.lost_updates > 0, "{context}");
 
         let Recording { scenario, actions } = player.recording().clone();
         let recording = Recording { scenario: scenario.with_correct_fencing(), actions };
         let mut fenced = Player::without_timeline(recording).expect("a valid scenario");
         fenced.advance(player.now() + SECOND);
-        let stats = fenced.sim().kernel().store.stats;
+        let stats = fenced.sim().store().stats;
         assert!(stats.rejected > 0 && stats.corrupted == 0, "{context}: {stats:?}");
     }
 }
@@ -129,7 +129,7 @@ fn hints_reach_the_damage_after_any_detour() {
     for (algorithm, nodes) in Algorithm::all().flat_map(|algorithm| [(algorithm, 3), (algorithm, 5)]) {
         let setup = Setup::default_for(algorithm).with_nodes(nodes);
         for open in [start, start_selling_seats] {
-            let leader = open(&setup).sim().kernel().resolve(Target::Leader).expect("a leader");
+            let leader = open(&setup).sim().leader().expect("a leader");
             let others: Vec<_> =
                 (1..=nodes).map(ProcessId::Node).filter(|&node| node != leader).map(Target::Process).collect();
             for (index, faults) in detours(Target::Process(leader), &others).into_iter().enumerate() {
@@ -173,5 +173,5 @@ fn a_service_without_a_majority_needs_a_tiebreaker_or_a_region() {
     let mut player = after_crashing(Layout::TwoSitesWithTiebreaker, &[0, 2]);
     assert_eq!(suggest_next(player.sim()), Suggestion::RestartRegion);
     player.apply_action(Fault::Restart(crashed_service_region(player.sim()).expect("a region")));
-    assert!(player.sim().kernel().service_quorum().is_some_and(|quorum| quorum.has_majority()));
+    assert!(player.sim().service_quorum().is_some_and(|quorum| quorum.has_majority()));
 }

@@ -11,7 +11,7 @@ use conclave_formats::Setup;
 use conclave_formats::counterexample::builtin_example;
 use conclave_learn::fencing_replay::{FencingChange, FencingReplay};
 use conclave_learn::stale_write::advance_to_next_write;
-use conclave_learn::suggestion::{Suggestion, replaced_leader, suggest_next};
+use conclave_learn::suggestion::{Suggestion, suggest_next};
 use conclave_output::report::CounterexampleReport;
 use conclave_render::picture::{Boxes, Mark, Picture, StageOptions, StageState, labels_in};
 use conclave_render::story::{ElectionPacer, Hold, SPEEDS, default_speed};
@@ -34,7 +34,7 @@ impl Viewer {
     fn new(setup: &Setup, context: String) -> Viewer {
         let player = Player::without_timeline(setup.recording()).expect("a valid scenario");
         let (pacer, words) = (ElectionPacer::new(&setup.scenario), Words::for_algorithm(setup.algorithm().id()));
-        Viewer { player, pacer, speed: SPEEDS[default_speed(&setup)], words, context }
+        Viewer { player, pacer, speed: SPEEDS[default_speed(setup)], words, context }
     }
 
     fn with_workload(algorithm: Algorithm, job: Job, seed: u64) -> Viewer {
@@ -70,10 +70,10 @@ impl Viewer {
             if let Some(hold) = hold.or_else(|| self.watch(MAX_WATCH_TIME, is_actionable).0) {
                 return hold;
             }
-            let resolve = |target| self.player.sim().kernel().resolve(target).expect("such a node");
+            let resolve = |target| self.player.sim().resolve(target).expect("such a node");
             let fault = match self.suggestion() {
                 Suggestion::Resume => Fault::Resume(
-                    Target::Process(replaced_leader(self.player.sim()).expect("two leaders")),
+                    Target::Process(self.player.sim().facts().earliest_rival().expect("two leaders")),
                     ResumeOrder::TimersFirst,
                 ),
                 Suggestion::Pause => {
@@ -91,7 +91,7 @@ impl Viewer {
     fn switch_fencing_on(&mut self) {
         let tokens = match self.player.recording().scenario.sequencer_key() {
             Some(key) => Fault::ChangeSetting(SettingScope::Protocol, key, Value::Bool(true)),
-            None if !self.player.sim().kernel().has_fencing_tokens && self.stats().corrupted == 0 => {
+            None if !self.player.sim().election_issues_tokens() && self.stats().corrupted == 0 => {
                 let (recording, now) = (FencingChange::IssueTokens.apply(self.player.recording()), self.player.now());
                 self.player = Player::without_timeline(recording).expect("a valid scenario");
                 self.player.seek(now);
@@ -99,7 +99,7 @@ impl Viewer {
             }
             None => Fault::ChangeSetting(SettingScope::Store, 1, Value::Bool(true)),
         };
-        if !self.player.sim().kernel().has_fencing_tokens {
+        if !self.player.sim().election_issues_tokens() {
             self.player.apply_action(tokens);
         }
         self.player.apply_action(Fault::ChangeSetting(SettingScope::Store, 0, Value::Choice(FencingMode::On as u8)));
@@ -121,17 +121,17 @@ impl Viewer {
     }
 
     fn assert_at_latest_write(&self) {
-        let write = self.player.sim().kernel().store.ledger.back().expect("a write");
+        let write = self.player.sim().store().ledger.back().expect("a write");
         assert_eq!(write.at, self.player.now(), "{}", self.context);
     }
 
     /// The seat, job or offset of the latest write.
     fn latest_number(&self) -> u64 {
-        self.player.sim().kernel().store.ledger.back().expect("a write").number
+        self.player.sim().store().ledger.back().expect("a write").number
     }
 
     fn stats(&self) -> WriteStats {
-        self.player.sim().kernel().store.stats
+        self.player.sim().store().stats
     }
 
     fn headline(&self) -> Headline {
@@ -198,8 +198,8 @@ fn a_lease_is_replayed_with_its_own_number_as_the_token() {
     let mut viewer = Viewer::with_workload(Algorithm::by_id("lease").expect("an algorithm"), Job::Database, 1);
     viewer.follow_hints(0);
     viewer.replay_until(Hold::Rejection);
-    let kernel = viewer.player.sim().kernel();
-    assert!(kernel.has_fencing_tokens && !kernel.store.config.grants_tokens);
+    let sim = viewer.player.sim();
+    assert!(sim.election_issues_tokens() && !sim.store().config.grants_tokens);
 }
 
 #[test]
@@ -227,7 +227,7 @@ fn a_counterexample_starts_before_its_cause_and_playback_stops_at_its_violation(
             }
             if hold == Some(Hold::Violation) {
                 violations += 1;
-                assert_eq!(viewer.player.sim().kernel().last_step_at, viewer.player.now(), "{}", viewer.context);
+                assert_eq!(viewer.player.sim().last_step().at, viewer.player.now(), "{}", viewer.context);
             }
         }
     }

@@ -2,7 +2,6 @@
 
 use crate::worksheets::assert_printable;
 use conclave_engine::playback::SeekTarget;
-use conclave_engine::sim::Status;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_formats::replay::replay_until;
 use conclave_learn::lecture::{LectureError, parse_lecture};
@@ -56,13 +55,11 @@ fn each_scene_shows_what_its_caption_says() {
     assert_eq!(deck.scenes.len(), expected.len());
     for (scene, expected) in deck.scenes.iter().zip(expected) {
         let player = replay_until(&scene.link.recordings()[0], SeekTarget::Moment(scene.link.moment)).expect("a run");
-        let kernel = player.sim().kernel();
-        let nodes = || kernel.topology.nodes().map(|node| kernel.topology.slot(node));
-        let crashed = nodes().filter(|&slot| kernel.statuses[slot] == Status::Down).count();
-        let with_role = |role: Role| {
-            nodes().filter(|&slot| kernel.statuses[slot] == Status::Up && kernel.role_states[slot].role == role).count()
-        };
-        let (corrupted, rejected) = (kernel.store.stats.corrupted > 0, kernel.store.stats.rejected > 0);
+        let sim = player.sim();
+        let crashed = sim.nodes_where(|node| node.is_down()).len();
+        let with_role = |role: Role| sim.nodes_where(|node| node.is_up() && node.role() == role).len();
+        let corrupted = sim.store().stats.corrupted > 0;
+        let rejected = sim.store().stats.rejected > 0;
         let (heading, text) = scene.heading();
         assert_eq!(
             (heading, with_role(Role::Leader), with_role(Role::Candidate), crashed, corrupted, rejected),

@@ -24,7 +24,7 @@ fn logs(player: &Player) -> Vec<String> {
         let terms: Vec<String> = player.sim().inspect(node).log.iter().map(|cell| cell.number.to_string()).collect();
         terms.join(" ")
     };
-    player.sim().kernel().topology.nodes().map(log).collect()
+    player.sim().topology().nodes().map(log).collect()
 }
 
 #[test]
@@ -33,7 +33,7 @@ fn only_the_leader_and_logs_a_c_and_d_can_win_in_figure_7() {
         let (mut player, node) = (player_at("raft-figure-7", 0), ProcessId::Node(*number));
         player.apply_action(Fault::TimeoutNow(Target::Process(node)));
         player.advance(100 * MILLISECOND);
-        player.sim().kernel().resolve(Target::Leader) == Some(node)
+        player.sim().leader() == Some(node)
     };
     let names = setup("raft-figure-7").scenario.labels.nodes;
     let winners: Vec<&str> = (1..=7).filter(wins).map(|number| names[usize::from(number) - 1].as_str()).collect();
@@ -50,7 +50,7 @@ fn figure_8_has_the_logs_of_each_panel() {
     assert_eq!(logs(&player_at("raft-figure-8", 1_000))[1..4], ["1 3"; 3]);
     assert_eq!(logs(&player_at("raft-figure-8", 1_500)), ["1 3 5"; 5]);
     assert_eq!(logs(&player_at("raft-figure-8-e", 1_499)), ["1 2 4", "1 2 4", "1 2 4", "1", "1 3"]);
-    assert_eq!(player_at("raft-figure-8-e", 1_499).sim().kernel().resolve(Target::Leader), None);
+    assert_eq!(player_at("raft-figure-8-e", 1_499).sim().leader(), None);
 }
 
 #[test]

@@ -72,9 +72,9 @@ fn predicted_winner_matches_the_played_run() {
         let exact = conclave_engine::playback::player::Moment { at: generated.moment.at, steps: generated.done };
         assert!(player.seek_bounded(SeekTarget::Moment(exact)));
         assert_eq!(player.sim().event_count(), generated.moment.events);
-        let before = player.sim().kernel().metrics.tenures.len();
+        let before = player.sim().facts().tenures().len();
         player.seek(generated.question.resolved_at);
-        let tenure = player.sim().kernel().metrics.tenures.get(before).map(|tenure| tenure.process.to_string());
+        let tenure = player.sim().facts().tenures().get(before).map(|tenure| tenure.process.to_string());
         let correct = &generated.question.choices[generated.question.correct].label;
         assert_eq!(tenure.unwrap_or("None".into()), *correct, "seed {seed}: {}", generated.intro);
         checked += 1;

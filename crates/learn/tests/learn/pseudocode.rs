@@ -52,8 +52,7 @@ fn comparisons(text: &str) -> Vec<bool> {
 
 /// Checks that a node that wins with all rules and members shows a majority: `votes from N1, N2 (2 of 3)`.
 fn shows_minority_win(sim: &dyn Simulation, values: &str) -> bool {
-    let kernel = sim.kernel();
-    let is_plain = kernel.disabled_rules == 0 && kernel.members.outgoing_voters.is_empty();
+    let is_plain = sim.disabled_rules() == 0 && sim.members().outgoing_voters.is_empty();
     let is_win = sim
         .history()
         .events()
@@ -70,7 +69,7 @@ fn check_random_runs(id: &str) {
     let (mut reached, mut emitted, mut mapped) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     let mut comparison_count = 0;
     for_each_step(algorithm, |sim, tracer| {
-        let first = sim.kernel().step_event();
+        let first = sim.last_step().first_event;
         let events: Vec<_> = (first..sim.event_count()).filter_map(|id| sim.history().event(id)).collect();
         let rules: BTreeSet<_> = events.iter().filter_map(|event| event.rule).collect();
         emitted.extend(rules.iter().copied());
@@ -175,7 +174,7 @@ fn routine_work_leaves_the_decisions_of_a_failover_in_place() {
         player.apply_action(Fault::Crash(Target::Leader));
         player.advance(MINUTE);
         tracer.seek(player.recording(), player.moment());
-        let leader = player.sim().kernel().resolve(Target::Leader).expect("a new leader");
+        let leader = player.sim().leader().expect("a new leader");
         let decision = tracer.activity(leader).and_then(|activity| activity.decision.clone()).expect("a decision");
         assert!(decision.at >= 20 * SECOND, "{}", algorithm.id());
         assert!(decision.lines.iter().any(|(_, values)| values.is_some()), "{}", algorithm.id());
@@ -207,7 +206,7 @@ fn rewinding_undoing_and_branching_give_the_same_trace_as_playing_straight_throu
             let mut fresh = Tracer::new(player.recording()).expect("a listing");
             fresh.seek(player.recording(), moment);
             assert_eq!(tracer.last_decider(), fresh.last_decider(), "{}", algorithm.id());
-            for process in player.sim().kernel().topology.all() {
+            for process in player.sim().topology().all() {
                 assert_eq!(tracer.activity(process), fresh.activity(process), "{}", algorithm.id());
             }
         }

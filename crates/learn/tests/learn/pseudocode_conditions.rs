@@ -23,7 +23,7 @@ fn term(player: &Player, process: ProcessId) -> Option<u64> {
 }
 
 fn leader(player: &Player) -> ProcessId {
-    player.sim().kernel().resolve(Target::Leader).expect("a leader")
+    player.sim().leader().expect("a leader")
 }
 
 fn kind(player: &Player, id: &str) -> Option<u8> {

@@ -47,7 +47,7 @@ pub fn run_to(player: &mut Player, tracer: &mut Tracer, text: &str, process: Opt
     assert!(player.seek_bounded(SeekTarget::Moment(moment)));
     tracer.seek(player.recording(), player.moment());
     let run = tracer.activity(process).and_then(Activity::latest).expect("an execution");
-    assert_eq!(run.event, player.sim().kernel().step_event());
+    assert_eq!(run.event, player.sim().last_step().first_event);
     let (_, values) = run.lines.iter().find(|(index, _)| *index == line).expect("the line");
     (process, values.clone().unwrap_or_default())
 }
@@ -201,14 +201,13 @@ fn leave_log_gap() -> Vec<Fault> {
 }
 
 pub fn random_fault(sim: &dyn Simulation, rng: &mut Pcg) -> Fault {
-    let kernel = sim.kernel();
-    let slot = rng.between(0, kernel.topology.process_count() as u64 - 1) as usize;
-    let any = Target::Process(kernel.topology.process_at(slot));
-    let node = ProcessId::Node(rng.between(1, kernel.topology.nodes.into()) as u8);
+    let slot = rng.between(0, sim.topology().process_count() as u64 - 1) as usize;
+    let any = Target::Process(sim.topology().process_at(slot));
+    let node = ProcessId::Node(rng.between(1, sim.topology().nodes.into()) as u8);
     let target = if rng.bernoulli(400_000) { Target::Leader } else { any };
     let kind = Some(rng.between(0, sim.message_kinds().len() as u64 - 1) as u8);
     let messages = MessageSelector::Matching { kind, from: None, to: None };
-    match (kernel.statuses[slot], rng.between(0, 21)) {
+    match (sim.node(sim.topology().process_at(slot)).status(), rng.between(0, 21)) {
         (Status::Down, _) => Fault::Restart(any),
         (Status::Paused, _) => Fault::Resume(any, ResumeOrder::Random),
         (_, 0 | 1) => Fault::Crash(target),

@@ -61,7 +61,7 @@ fn texts(words: &Words, sim: &dyn Simulation, since: u64) -> Vec<String> {
     let (story, events) = (headline(words, sim), || sim.history().events().filter(|event| event.id >= since));
     let mut texts = vec![story.title, story.details];
     texts.extend(events().map(|event| describe_event(words, sim, event).text));
-    let about_nodes = sim.kernel().topology.nodes().flat_map(|node| node_questions(words, sim, node));
+    let about_nodes = sim.topology().nodes().flat_map(|node| node_questions(words, sim, node));
     for question in about_nodes.chain(events().map(|event| Question::Event(event.id))).chain([Question::Headline]) {
         let explanation = explain(words, sim, question);
         assert!(!explanation.steps.is_empty(), "{}", explanation.question);

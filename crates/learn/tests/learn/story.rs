@@ -29,7 +29,7 @@ fn next_reaches_the_new_leader_and_back_retraces_the_steps() {
     for algorithm in Algorithm::all() {
         let (id, (words, mut player)) = (algorithm.id(), crashed_leader(algorithm));
         let mut stops = vec![(player.moment(), headline(&words, player.sim()))];
-        while player.sim().kernel().resolve(Target::Leader).is_none() {
+        while player.sim().leader().is_none() {
             let next = next_change(&words, &mut player).unwrap_or_else(|| panic!("{id} is stuck: {stops:#?}"));
             seek(&mut player, next);
             stops.push((next, headline(&words, player.sim())));

@@ -2,7 +2,6 @@
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "prints the worksheets when SHOW is set")]
 
 use conclave_engine::playback::{Recording, SeekTarget};
-use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_formats::replay::replay_until;
 use conclave_learn::lesson::{parse_index, parse_lesson};
 use conclave_learn::practice::parse_situations;
@@ -126,7 +125,7 @@ fn no_answer_is_just_the_shortest_timer_in_the_table() {
 
 fn leaders_in_picture(task: &PredictionTask) -> usize {
     let player = replay_until(&task.recording, SeekTarget::Moment(task.link.moment)).expect("a run");
-    player.sim().kernel().role_states.iter().filter(|state| state.role == Role::Leader).count()
+    player.sim().facts().claimed_leaders().len()
 }
 
 #[test]

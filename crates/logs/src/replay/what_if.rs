@@ -140,14 +140,14 @@ impl WhatIfRunner {
             sim.inject(Initiator::Script, &action.fault);
         }
         sim.run_until(WARM_UP);
-        let before = sim.kernel().metrics.majority_leaderless;
+        let before = sim.facts().time_without_followed_leader();
         let mut isolated_time = 0;
-        let mut processes: Vec<ProcessId> = (0..usize::from(sim.kernel().topology.nodes)).map(process_id).collect();
+        let mut processes: Vec<ProcessId> = (0..usize::from(sim.topology().nodes)).map(process_id).collect();
         for (index, inferred) in self.schedule.faults.iter().enumerate() {
             let at = WARM_UP + inferred.at;
             sim.run_until(at);
             // The current simulated leader stands in for the observed leader.
-            let current_leader = sim.kernel().resolve(Target::Leader);
+            let current_leader = sim.leader();
             let current_index = processes.iter().position(|&process| Some(process) == current_leader);
             if let (Some(observed_index), Some(current_index)) = (inferred.leader, current_index) {
                 processes.swap(observed_index, current_index);
@@ -159,14 +159,14 @@ impl WhatIfRunner {
                 && process == leader
             {
                 let next = WARM_UP + self.schedule.faults.get(index + 1).map_or(self.schedule.length, |next| next.at);
-                while sim.kernel().metrics.has_quorum_leader() && sim.now() < next {
+                while sim.facts().has_followed_leader() && sim.now() < next {
                     sim.run_until((sim.now() + POLL_INTERVAL).min(next));
                 }
                 isolated_time += sim.now() - at;
             }
         }
         sim.run_until(WARM_UP + self.schedule.length);
-        self.leaderless.push(sim.kernel().metrics.majority_leaderless - before + isolated_time);
+        self.leaderless.push(sim.facts().time_without_followed_leader() - before + isolated_time);
     }
 
     pub fn stats(&self) -> Option<LeaderlessStats> {

@@ -135,14 +135,13 @@ fn simulator_continues_with_the_same_leader_and_term() {
             sim.inject(conclave_engine::sim::Initiator::User, &action.fault);
         }
         sim.run_until(moment);
-        let leader = sim.kernel().resolve(Target::Leader);
+        let leader = sim.leader();
         let first_election = run
             .events
             .iter()
             .find(|event| matches!(event.kind, conclave_logs::replay::ObservedKind::BecameLeader { .. }));
         let expected = ProcessId::Node(first_election.expect("a leader").node as u8 + 1);
-        let actual_term =
-            sim.kernel().role_states[sim.kernel().topology.slot(expected)].term.map(|actual_term| actual_term.number);
+        let actual_term = sim.node(expected).term().map(|actual_term| actual_term.number);
         assert_eq!(leader, Some(expected), "{directory}");
         assert!(term.is_none() || actual_term == term, "{directory}: {actual_term:?}");
         assert!(actions.next().is_some(), "{directory}: no faults left to replay");

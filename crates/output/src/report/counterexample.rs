@@ -6,9 +6,7 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::search::{Goal, reported_violation};
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{
-    DEFAULT_CAPACITY, Event, EventKind, MILLISECOND, Micros, Note, ProcessId, Simulation, Status,
-};
+use conclave_engine::sim::{DEFAULT_CAPACITY, Event, EventKind, MILLISECOND, Micros, Note, ProcessId, Simulation};
 use conclave_formats::DEFAULT_RUN_DURATION;
 use conclave_formats::counterexample::{Consequence, Counterexample, Harm, HarmView, RuleStep};
 use conclave_formats::document::format_scenario_json_until;
@@ -204,11 +202,8 @@ struct VoteTracker(BTreeMap<ProcessId, Option<ProcessId>>);
 impl VoteTracker {
     /// If `event` restarts a server without the vote that it had cast, returns the candidate that it had voted for.
     fn forgotten_in(&mut self, sim: &dyn Simulation, event: &Event) -> Option<ProcessId> {
-        let (kernel, node) = (sim.kernel(), event.process);
-        if !node.is_node()
-            || !kernel.topology.contains(node)
-            || kernel.statuses[kernel.topology.slot(node)] != Status::Up
-        {
+        let node = event.process;
+        if !node.is_node() || !sim.topology().contains(node) || !sim.node(node).is_up() {
             return None;
         }
         let vote = sim.inspect(node).vote.filter(|vote| vote.binding).map(|vote| vote.candidate);

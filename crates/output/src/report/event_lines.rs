@@ -199,7 +199,7 @@ fn event_details(kind: EventKind, simulation: &dyn Simulation, algorithm: Algori
             EventDetails::Request { request: id, read: is_read, value: to_text(value) }
         }
         EventKind::ClientResponse { id, response } => {
-            let found = match simulation.kernel().clients.request(id).map(|request| request.outcome) {
+            let found = match simulation.clients().request(id).map(|request| request.outcome) {
                 Some(RequestOutcome::Read { found }) => found.map(read_result),
                 _ => None,
             };

@@ -21,10 +21,10 @@ impl FactsJson {
             periods.lasting().map(|period| PeriodJson { from_us: period.from, until_us: period.until }).collect()
         };
         FactsJson {
-            elections: facts.elections.all().map(ElectionJson::new).collect(),
-            unavailable_us: facts.availability.outages.total_between(0, simulation.now()),
-            outages: list(&facts.availability.outages),
-            overlaps: list(&facts.availability.overlaps),
+            elections: facts.elections().all().map(ElectionJson::new).collect(),
+            unavailable_us: facts.outage_periods().total_between(0, simulation.now()),
+            outages: list(facts.outage_periods()),
+            overlaps: list(facts.overlaps()),
         }
     }
 }

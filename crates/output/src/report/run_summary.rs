@@ -4,8 +4,8 @@ use super::facts_json::FactsJson;
 use super::json_types::{AsString, ProcessField, ProcessJson, RoleStateJson, TermJson, read_result};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{
-    ClientHistory, DisplayValue, EventId, FIRST_STORE_KIND, Job, Kernel, LinearizabilityReport, Micros, ProcessId,
-    Promotion, RequestId, RequestOutcome, STORE_KINDS, ShortText, Simulation, StaleRead, Status, Verdict, Violation,
+    ClientHistory, DisplayValue, EventId, FIRST_STORE_KIND, LinearizabilityReport, Micros, ProcessId, Promotion,
+    RequestId, RequestOutcome, STORE_KINDS, ShortText, Simulation, StaleRead, Status, Tenure, Verdict, Violation,
     WriteStats, check_linearizability, disabled_rule_ids,
 };
 use conclave_formats::syntax::OrderedMap;
@@ -65,8 +65,8 @@ pub struct RunSummary {
 impl RunSummary {
     /// Summarizes a run with a history, whose clock has been advanced to its end time. `wall_ms` is the real time that it took.
     pub fn new(simulation: &dyn Simulation, algorithm: Algorithm, wall_ms: Option<u64>) -> RunSummary {
-        let kernel = simulation.kernel();
-        let (metrics, clients) = (&kernel.metrics, &kernel.clients);
+        let facts = simulation.facts();
+        let clients = simulation.clients();
         let writes = clients.write_counts();
         let LinearizabilityReport { stale_reads: stale, incomplete } = check_linearizability(clients);
         let (mut broken, mut withdrawn, mut suspended) = (Vec::new(), Vec::new(), Vec::new());
@@ -88,7 +88,7 @@ impl RunSummary {
                 _ => {}
             }
         }
-        let violations = simulation.facts().violations.iter().filter_map(|status| {
+        let violations = facts.violations().iter().filter_map(|status| {
             Some(ViolatedInvariant { invariant: status.invariant.id, violation: details(status.verdict.violation()?) })
         });
         let replication = simulation.replication();
@@ -96,38 +96,40 @@ impl RunSummary {
         RunSummary {
             kind: "summary",
             algorithm: algorithm.id(),
-            seed: kernel.seed,
-            without: (kernel.disabled_rules != 0)
-                .then(|| disabled_rule_ids(simulation.switches(), kernel.disabled_rules).collect()),
-            at_us: kernel.now,
-            leaders: (0..metrics.tenures.len()).map(|index| LeaderTenure::new(kernel, index)).collect(),
-            leaderless_us: metrics.leaderless,
-            majority_leaderless_us: metrics.majority_leaderless,
-            multi_leader_us: metrics.multi_leader,
+            seed: simulation.seed(),
+            without: (simulation.disabled_rules() != 0)
+                .then(|| disabled_rule_ids(simulation.switches(), simulation.disabled_rules()).collect()),
+            at_us: simulation.now(),
+            leaders: facts.stale_times().map(|(tenure, stale_time)| LeaderTenure::new(tenure, stale_time)).collect(),
+            leaderless_us: facts.time_without_running_leader(),
+            majority_leaderless_us: facts.time_without_followed_leader(),
+            multi_leader_us: facts.time_with_rival_claims(),
             requests: OrderedMap(vec![
                 ("written", writes.written),
                 ("refused", writes.rejected),
                 ("unknown", writes.unknown),
                 ("unanswered", writes.unanswered),
             ]),
-            uncommitted_us: clients.stall_time(kernel.now),
+            uncommitted_us: clients.stall_time(simulation.now()),
             lost_writes: writes.lost,
             promotions: replication.as_ref().map(|state| state.promotions.iter().map(PromotionJson::new).collect()),
-            commits_blocked_us: replication.as_ref().map(|state| state.blocked_commits.total_between(0, kernel.now)),
+            commits_blocked_us: replication
+                .as_ref()
+                .map(|state| state.blocked_commits.total_between(0, simulation.now())),
             synchronous_standby: replication.and_then(|state| state.standby()).map(ProcessId::number),
             reads: read_counts(clients),
             linearizable: if incomplete && stale.is_empty() { None } else { Some(stale.is_empty()) },
             stale_reads: stale.iter().filter_map(|read| StaleReadJson::new(clients, read)).collect(),
-            tokens: issued_tokens(kernel),
-            store: store_counts(kernel.store.stats),
-            messages: message_counts(kernel, algorithm),
+            tokens: issued_tokens(simulation),
+            store: store_counts(simulation.store().stats),
+            messages: message_counts(simulation, algorithm),
             facts: FactsJson::new(simulation),
             violations: violations.collect(),
             broken,
             withdrawn,
             suspended,
-            nodes: kernel.topology.nodes().map(summarize).collect(),
-            servers: (1..=kernel.topology.servers).map(ProcessId::Server).map(summarize).collect(),
+            nodes: simulation.topology().nodes().map(summarize).collect(),
+            servers: simulation.topology().servers().map(summarize).collect(),
             events: simulation.event_count(),
             wall_ms,
         }
@@ -146,14 +148,13 @@ struct LeaderTenure {
 }
 
 impl LeaderTenure {
-    fn new(kernel: &Kernel, index: usize) -> LeaderTenure {
-        let tenure = &kernel.metrics.tenures[index];
+    fn new(tenure: &Tenure, stale_time: Micros) -> LeaderTenure {
         LeaderTenure {
             process: tenure.process.into(),
             term: tenure.term.map(TermJson::from),
             from_us: tenure.from,
             until_us: tenure.until,
-            zombie_us: kernel.metrics.tenure_overlap(index, kernel.now),
+            zombie_us: stale_time,
         }
     }
 }
@@ -233,9 +234,9 @@ struct IssuedToken {
     store_us: Option<Micros>,
 }
 
-fn issued_tokens(kernel: &Kernel) -> Vec<IssuedToken> {
-    let first_seen = |issued| kernel.store.tokens.iter().find(|(_, token)| *token == issued).map(|&(at, _)| at);
-    let issued = kernel.metrics.tokens.iter().map(|issue| IssuedToken {
+fn issued_tokens(sim: &dyn Simulation) -> Vec<IssuedToken> {
+    let first_seen = |issued| sim.store().tokens.iter().find(|(_, token)| *token == issued).map(|&(at, _)| at);
+    let issued = sim.facts().issued_tokens().iter().map(|issue| IssuedToken {
         process: issue.process.into(),
         token: issue.token.into(),
         from_us: issue.at,
@@ -265,12 +266,12 @@ struct MessageCounts {
 }
 
 /// Counts for every message type of the protocol, even unused ones. Store messages are included if there is a workload.
-fn message_counts(kernel: &Kernel, algorithm: Algorithm) -> OrderedMap<&'static str, MessageCounts> {
-    let has_workload = kernel.workload.job != Job::None;
+fn message_counts(sim: &dyn Simulation, algorithm: Algorithm) -> OrderedMap<&'static str, MessageCounts> {
+    let has_workload = sim.has_workload();
     let protocol = (0..algorithm.message_kinds().len()).map(|index| index as u8);
     let store = (0..STORE_KINDS.len()).map(|index| FIRST_STORE_KIND + index as u8).filter(|_| has_workload);
     let counts_of = |number| {
-        let counts = kernel.message_counts(number);
+        let counts = sim.message_counts(number);
         let counts = MessageCounts { sent: counts.sent, delivered: counts.delivered, lost: counts.lost };
         Some((algorithm.message_kind(number)?.id, counts))
     };
@@ -353,9 +354,7 @@ enum RoleIfUp {
 
 impl ProcessSummary {
     fn new(simulation: &dyn Simulation, process: ProcessId) -> ProcessSummary {
-        let kernel = simulation.kernel();
-        let slot = kernel.topology.slot(process);
-        let status = kernel.statuses[slot];
+        let status = simulation.node(process).status();
         // Reserve only the key that identifies this process, because a node's state may have a `server` field.
         let process_key = if process.is_node() { "node" } else { "server" };
         let mut used_keys = vec![process_key, "status", "role", "title", "reign", "follows"];
@@ -375,7 +374,7 @@ impl ProcessSummary {
             },
             role_state: match status {
                 Status::Down => RoleIfUp::Down { role: () },
-                _ => RoleIfUp::Up(kernel.role_states[slot].into()),
+                _ => RoleIfUp::Up(simulation.node(process).role_state().into()),
             },
             state: OrderedMap(state),
         }

@@ -49,7 +49,7 @@ fn the_default_span_covers_a_failover_in_every_algorithm_and_preset() {
             assert!(Clip::plan(&run, span).is_ok(), "{id} {preset}");
             let mut player = Player::new(run).expect("a valid run");
             player.seek(180 * SECOND);
-            let tenures = &player.sim().kernel().metrics.tenures;
+            let tenures = player.sim().facts().tenures();
             if let Some(successor) = tenures.iter().find(|tenure| tenure.from > 60 * SECOND) {
                 let covers = (59 * SECOND..60 * SECOND).contains(&span.from) && span.to > successor.from;
                 assert!(covers, "{id} {preset}: {span:?}");

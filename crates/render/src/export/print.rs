@@ -37,7 +37,7 @@ fn render_at_size(sim: &dyn Simulation, context: &ExportContext, (width, height)
     let context = ExportContext { image_size: ImageSize::Print, figure: None, ..context.clone() };
     let mut area = StageArea::new(&context);
     (area.options.width, area.options.height) = (width, height);
-    area.options.layers = area.options.layers.with(StageLayer::Messages, sim.kernel().flights.len() <= MAX_MESSAGES);
+    area.options.layers = area.options.layers.with(StageLayer::Messages, sim.peak_undelivered() <= MAX_MESSAGES);
     area.options.hides_outcome = true;
     if StageState::from_sim(sim).has_board(area.options.layers) {
         area.options.height += BOARD_ROW_PX * f64::from(context.nodes.clamp(3, 9) - 3);

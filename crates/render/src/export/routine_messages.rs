@@ -72,7 +72,7 @@ fn is_routine(message: &MessageRef, at: Micros, sim: &dyn Simulation) -> bool {
     let has_entries = kind.fields.iter().zip(message.values).any(|(field, value)| *field == "count" && value > 0);
     let ends = [message.from, message.to];
     let involves_leader = || {
-        let mut tenures = sim.kernel().metrics.tenures.iter();
+        let mut tenures = sim.facts().tenures().iter();
         tenures.any(|it| ends.contains(&it.process) && it.from < at && it.until.is_none_or(|until| at < until))
     };
     let is_renewal = kind.has_purpose(Purpose::Election) && ends.iter().any(|end| !end.is_node()) && involves_leader();

@@ -83,7 +83,7 @@ impl SequenceDiagram {
         let collect_verdict = |sim: &dyn Simulation| {
             let is_notable =
                 |write: &&LedgerEntry| write.outcome > WriteOutcome::Duplicate && verdicts.last() != Some(*write);
-            let write = sim.kernel().store.ledger.back().filter(is_notable).copied();
+            let write = sim.store().ledger.back().filter(is_notable).copied();
             verdicts.extend(write);
         };
         let end = match replay_span(recording, span, collect_verdict) {
@@ -135,7 +135,7 @@ impl SequenceDiagram {
 
     /// Adds a note about a write that the store rejected, or that corrupted it.
     fn add_verdict(&mut self, write: &LedgerEntry, sim: &dyn Simulation) {
-        if let Some(text) = describe_verdict(sim.kernel().workload.job, write) {
+        if let Some(text) = describe_verdict(sim.workload().job, write) {
             let (process, text) = (Some(ProcessId::Store), with_names(sim, text));
             self.rows.push(SequenceRow { at: write.at, kind: RowKind::Note { process, text, leader_term: None } });
         }
@@ -150,7 +150,7 @@ impl SequenceDiagram {
 
     /// All nodes, plus the servers and the store if they appear in an arrow or a note.
     fn find_participants(&self, sim: &dyn Simulation) -> Vec<ProcessId> {
-        let topology = sim.kernel().topology;
+        let topology = sim.topology();
         let all = topology.nodes().chain((1..=topology.servers).map(ProcessId::Server)).chain([ProcessId::Store]);
         let is_involved = |process: &ProcessId| {
             let mut kinds = self.rows.iter().map(|row| &row.kind);

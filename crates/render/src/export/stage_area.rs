@@ -137,13 +137,13 @@ impl StageArea {
 
 pub(crate) fn visible_messages(sim: &dyn Simulation) -> Vec<VisibleMessage> {
     let mut messages = Vec::new();
-    collect_visible_messages(sim.kernel(), sim.now(), &mut messages);
+    collect_visible_messages(sim, sim.now(), &mut messages);
     let mut actions_now = sim.history().actions.iter().rev().take_while(|action| match action.fault {
         Fault::Hold(duration) => action.at.saturating_add(duration) == sim.now(),
         _ => action.at == sim.now(),
     });
     if actions_now.any(|action| action.fault.chooses_event()) {
-        rest_messages(sim.kernel(), &mut messages);
+        rest_messages(sim, &mut messages);
     }
     messages
 }

@@ -124,7 +124,7 @@ mod tests {
             let scenario = Scenario { seed, ..Scenario::new(Algorithm::by_id("lease").expect("a known protocol")) };
             let mut sim = scenario.open().expect("opens");
             sim.run_until(5 * SECOND);
-            let old = sim.kernel().resolve(Target::Leader).expect("a leader");
+            let old = sim.leader().expect("a leader");
             sim.inject(Initiator::User, &Fault::Crash(Target::Leader));
             let mut checked = 0;
             while sim.now() < 12 * SECOND {

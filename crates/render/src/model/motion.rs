@@ -3,8 +3,8 @@
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::{FieldValues, MessageKind, Purpose, Shape};
 use conclave_engine::sim::{
-    EventKind, Fault, Flight, FlightState, Kernel, LossReason, MILLISECOND, MessageId, MessageSelector, Micros,
-    ProcessId,
+    EventKind, Fault, Flight, FlightState, LossReason, MILLISECOND, MessageId, MessageSelector, Micros, ProcessId,
+    Simulation,
 };
 
 /// The most messages drawn at once.
@@ -75,9 +75,9 @@ impl VisibleMessage {
 }
 
 /// Replaces the contents of `out` with the messages to draw at `now`, in a stable order.
-pub fn collect_visible_messages(kernel: &Kernel, now: Micros, out: &mut Vec<VisibleMessage>) {
+pub fn collect_visible_messages(sim: &dyn Simulation, now: Micros, out: &mut Vec<VisibleMessage>) {
     out.clear();
-    for flight in kernel.flights.iter().chain(&kernel.recently_lost) {
+    for flight in sim.undelivered_and_lost_messages() {
         if out.len() == MAX_MESSAGES {
             break;
         }
@@ -85,7 +85,7 @@ pub fn collect_visible_messages(kernel: &Kernel, now: Micros, out: &mut Vec<Visi
         // The user can drop a message at the instant that it is sent, and must see it go.
         if flight.state == FlightState::Lost(LossReason::Dropped)
             && flight.lost_at == flight.sent_at
-            && kernel.history.actions.iter().any(|action| action.fault == Fault::Drop(MessageSelector::One(message.id)))
+            && sim.history().actions.iter().any(|action| action.fault == Fault::Drop(MessageSelector::One(message.id)))
         {
             message.delivery = Delivery::Lost(LossReason::Dropped, 0);
         }
@@ -111,11 +111,9 @@ pub fn collect_visible_messages(kernel: &Kernel, now: Micros, out: &mut Vec<Visi
 }
 
 /// Lines up the messages on their links, because no time passes between steps. Only the latest step's losses remain.
-pub fn rest_messages(kernel: &Kernel, messages: &mut Vec<VisibleMessage>) {
-    let latest_step = || kernel.history.events().rev().take_while(|event| !event.starts_step);
+pub fn rest_messages(sim: &dyn Simulation, messages: &mut Vec<VisibleMessage>) {
     let is_lost_now = |id: MessageId| {
-        let mut events = latest_step().chain(kernel.history.event(kernel.step_event()));
-        events.any(|event| {
+        sim.last_step_events().any(|event| {
             matches!(event.kind, EventKind::Lost { message, .. } | EventKind::Sent { message, .. } if message.id() == id)
         })
     };

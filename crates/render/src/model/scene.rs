@@ -4,7 +4,7 @@
 use super::members::{LinkModel, Membership, NodeModel};
 use super::service::{ServiceModel, service_model};
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::{Inspection, Job, LinkConfig, ProcessId, Simulation, Status, TimerProgress};
+use conclave_engine::sim::{Inspection, LinkConfig, ProcessId, Simulation, TimerProgress};
 use conclave_text::headline::notes;
 
 /// Everything on the stage at one instant, apart from messages.
@@ -18,16 +18,17 @@ pub struct Scene {
 
 impl Scene {
     pub fn from_sim(sim: &dyn Simulation) -> Scene {
-        let inspections: Vec<Inspection> = all_processes(sim).map(|process| sim.inspect(process)).collect();
+        let inspections: Vec<Inspection> = sim.topology().processes().map(|process| sim.inspect(process)).collect();
         Scene::from_inspections(sim, &inspections)
     }
 
     /// Builds the scene from one inspection for each process, in index order.
     pub fn from_inspections(sim: &dyn Simulation, inspections: &[Inspection]) -> Scene {
-        let kernel = sim.kernel();
-        let states: Vec<_> = all_processes(sim)
+        let states: Vec<_> = sim
+            .topology()
+            .processes()
             .zip(inspections)
-            .map(|(process, inspection)| (process, kernel.statuses[kernel.topology.slot(process)], inspection))
+            .map(|(process, inspection)| (process, sim.node(process).status(), inspection))
             .collect();
         Scene {
             nodes: states.iter().map(|&(process, _, inspection)| node_model(sim, process, inspection)).collect(),
@@ -38,18 +39,12 @@ impl Scene {
     }
 }
 
-/// All processes in index order: nodes first, then the coordination service's servers.
-pub fn all_processes(sim: &dyn Simulation) -> impl Iterator<Item = ProcessId> + use<> {
-    let topology = sim.kernel().topology;
-    (0..topology.process_count()).map(move |slot| topology.process_at(slot))
-}
-
 fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection) -> NodeModel {
-    let kernel = sim.kernel();
-    let slot = kernel.topology.slot(process);
-    let (runtime, status) = (&kernel.runtimes[slot], kernel.statuses[slot]);
-    let is_down = status == Status::Down;
-    let is_late_writer = !is_down && inspection.role_state.role != Role::Leader && kernel.has_open_write(process);
+    let slot = sim.topology().slot(process);
+    let node = sim.node(process);
+    let status = node.status();
+    let is_down = node.is_down();
+    let is_late_writer = !is_down && !node.is_leader() && node.work().has_open_write();
     NodeModel {
         process: Some(process),
         status,
@@ -71,23 +66,19 @@ fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection)
         acceptor: inspection.acceptor.as_ref().and_then(|acceptor| Some((acceptor.promised?, acceptor.accepted))),
         leads_service: inspection.leads_service,
         is_late_writer,
-        task: kernel.current_task(process).filter(|_| status == Status::Paused),
+        task: node.work().task().filter(|_| node.is_paused()),
         waits_for: if is_down { Vec::new() } else { inspection.waits_for.clone() },
         replica: sim.replication().and_then(|state| state.replicas.get(slot).copied()),
-        is_agent_frozen: runtime.is_agent_frozen,
-        wiped: runtime.wiped,
-        isolated: is_isolated(sim, process),
-        drift_ppm: kernel.drift(slot),
-        inbox_len: runtime.inbox.len(),
+        is_agent_frozen: node.is_agent_frozen(),
+        wiped: node.disk().was_wiped,
+        isolated: sim.network().separates(process, sim.topology().processes()),
+        drift_ppm: node.clock_drift_ppm(),
+        inbox_len: node.queued_messages(),
         followers: partial_followers(sim, process),
-        token: kernel
-            .workers
-            .get(slot)
-            .and_then(|worker| worker.token)
-            .filter(|_| is_late_writer || is_writing(sim, slot)),
+        token: node.work().token().filter(|_| is_late_writer || sim.has_workload() && node.is_leader()),
         tally: inspection.quorum.as_ref().map(|tally| (super::tally::granted_votes(tally), tally.needed)),
         joint_tally: notes::joint_tally(inspection),
-        membership: match Membership::from_members(kernel.members, process) {
+        membership: match Membership::from_members(sim.members(), process) {
             Membership::Learner if lists_itself_as_voter(inspection, process) => Membership::Voter,
             membership => membership,
         },
@@ -100,53 +91,26 @@ fn lists_itself_as_voter(inspection: &Inspection, process: ProcessId) -> bool {
     inspection.members.is_some_and(|members| members.voters.contains(process))
 }
 
-/// Whether the process is a leader that writes to the store.
-fn is_writing(sim: &dyn Simulation, slot: usize) -> bool {
-    let kernel = sim.kernel();
-    kernel.workload.job != Job::None
-        && kernel.statuses[slot] != Status::Down
-        && kernel.role_states[slot].role == Role::Leader
-}
-
-/// Whether all links to and from the process are cut.
-fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
-    let network = &sim.kernel().network;
-    let mut others = all_processes(sim).filter(|&other| other != process).peekable();
-    others.peek().is_some() && others.all(|other| network.is_cut(process, other) && network.is_cut(other, process))
-}
-
 /// The voters that follow `process`, if it is one of several leaders and not all voters follow it. `None` for a sole
 /// leader, which the headline already describes.
 fn partial_followers(sim: &dyn Simulation, process: ProcessId) -> Option<Vec<ProcessId>> {
-    let kernel = sim.kernel();
-    let slot = kernel.topology.slot(process);
-    let is_leader =
-        |&slot: &usize| kernel.role_states[slot].role == Role::Leader && kernel.statuses[slot] != Status::Down;
     // Clients of a coordination service wait their turn and follow no leader.
-    let is_one_of_several = || (0..usize::from(kernel.topology.nodes)).filter(is_leader).count() > 1;
-    if kernel.topology.servers > 0 || !process.is_node() || !is_leader(&slot) || !is_one_of_several() {
+    if sim.has_service() || !sim.node(process).is_leader() || !sim.facts().has_rival_claims() {
         return None;
     }
-    let follows = |other: &ProcessId| {
-        let other_slot = kernel.topology.slot(*other);
-        kernel.statuses[other_slot] == Status::Up
-            && !kernel.network.is_cut(process, *other)
-            && kernel.role_states[other_slot].leader == Some(process)
-            && kernel.role_states[other_slot].term == kernel.role_states[slot].term
-    };
-    let others = || kernel.topology.nodes().filter(|&other| other != process && kernel.members.may_vote(other));
-    let followers: Vec<ProcessId> = others().filter(follows).collect();
-    (followers.len() < others().count()).then_some(followers)
+    let others = sim.nodes_where(|other| other.id() != process && sim.members().may_vote(other.id()));
+    let followers = sim.facts().followers_of(process);
+    (followers != others).then(|| followers.nodes().collect())
 }
 
 pub fn link_models(sim: &dyn Simulation) -> Vec<LinkModel> {
-    let kernel = sim.kernel();
-    let max_latency = kernel.network.config.latency.1;
-    let processes: Vec<ProcessId> = all_processes(sim).collect();
+    let max_latency = sim.network().config.latency.1;
+    let processes: Vec<ProcessId> = sim.topology().processes().collect();
     let mut links = Vec::new();
     for (index, &a) in processes.iter().enumerate() {
         for &b in &processes[index + 1..] {
-            let (a_to_b, b_to_a) = (kernel.network.link(a, b), kernel.network.link(b, a));
+            let a_to_b = sim.network().link(a, b);
+            let b_to_a = sim.network().link(b, a);
             let is_slow = |link: LinkConfig| link.latency.is_some_and(|(_, max)| max > max_latency);
             let is_lossy = |link: LinkConfig| link.loss.is_some_and(|loss| loss > 0);
             links.push(LinkModel {
@@ -168,13 +132,13 @@ mod tests {
     use crate::model::{Tally, build_tally};
     use conclave_engine::scenarios::Scenario;
     use conclave_engine::scenarios::algorithm_registry::Algorithm;
-    use conclave_engine::sim::{Fault, Initiator, SECOND, Target};
+    use conclave_engine::sim::{Fault, Initiator, SECOND, Status, Target};
 
     fn cluster_with_leader() -> (Box<dyn Simulation>, ProcessId) {
         let raft = Algorithm::by_id("raft").expect("raft");
         let mut sim = Scenario::new(raft).open_with_history(1_000).expect("opens");
         sim.run_until(3 * SECOND);
-        let leader = sim.kernel().resolve(Target::Leader).expect("a leader");
+        let leader = sim.leader().expect("a leader");
         (sim, leader)
     }
 
@@ -205,7 +169,7 @@ mod tests {
         assert_eq!((crashed.status, crashed.role_state.role), (Status::Down, Role::Follower));
         let log_length = |sim: &dyn Simulation| sim.inspect(leader).replica.map(|replica| replica.entries.len());
         assert_eq!(log_length(sim.as_ref()), Some(1), "the log is on disk");
-        assert_eq!(scene.rings[sim.kernel().topology.slot(leader)], None);
+        assert_eq!(scene.rings[sim.topology().slot(leader)], None);
         sim.inject(Initiator::User, &Fault::Wipe(Target::Process(leader)));
         let scene = Scene::from_sim(sim.as_ref());
         assert!(find_node(&scene, leader).wiped);
@@ -235,8 +199,8 @@ mod tests {
         let (mut sim, leader) = cluster_with_leader();
         sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
         let mut counts = Vec::new();
-        while sim.kernel().resolve(Target::Leader).is_none() {
-            let tallies = all_processes(sim.as_ref()).filter_map(|node| tally_of(sim.as_ref(), node));
+        while sim.leader().is_none() {
+            let tallies = sim.topology().processes().filter_map(|node| tally_of(sim.as_ref(), node));
             counts.extend(tallies.map(|tally| tally.granted()).max());
             sim.step();
         }

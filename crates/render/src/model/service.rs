@@ -121,10 +121,9 @@ mod tests {
     }
 
     fn model_of(sim: &dyn Simulation) -> ServiceModel {
-        let kernel = sim.kernel();
         let processes: Vec<ProcessId> = (1..=3).map(ProcessId::Server).collect();
         let inspections: Vec<Inspection> = processes.iter().map(|&process| sim.inspect(process)).collect();
-        let status = |process: ProcessId| kernel.statuses[kernel.topology.slot(process)];
+        let status = |process: ProcessId| sim.node(process).status();
         let servers: Vec<_> = processes
             .iter()
             .zip(&inspections)
@@ -137,7 +136,7 @@ mod tests {
     fn each_znode_watches_its_predecessor() {
         let sim = zookeeper_sim(false);
         let service = model_of(sim.as_ref());
-        let count = usize::from(sim.kernel().topology.nodes);
+        let count = usize::from(sim.topology().nodes);
         assert_eq!(service.znodes.len(), count);
         assert!(service.znodes.is_sorted_by_key(|znode| znode.number));
         let mut arrows = service.watch_arrows();

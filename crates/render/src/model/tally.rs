@@ -1,7 +1,7 @@
 //! Counts the votes that a candidate or leader has collected.
 
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{Inspection, NodeSet, ProcessId, QuorumCount, QuorumKind, Simulation, Status, VoterStatus};
+use conclave_engine::sim::{Inspection, NodeSet, ProcessId, QuorumCount, QuorumKind, Simulation, VoterStatus};
 
 /// The votes that one node has collected.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -54,12 +54,8 @@ pub fn granted_votes(votes: &QuorumCount) -> u8 {
 }
 
 pub fn build_tally(sim: &dyn Simulation, owner: ProcessId, inspection: &Inspection, votes: &QuorumCount) -> Tally {
-    let kernel = sim.kernel();
     let is_leader = inspection.role_state.role == Role::Leader;
-    let is_reachable = |other: ProcessId| {
-        other == owner
-            || kernel.statuses[kernel.topology.slot(other)] == Status::Up && !kernel.network.is_cut(owner, other)
-    };
+    let is_reachable = |other: ProcessId| other == owner || sim.node(other).hears(owner);
     // A leader's label says whether it can reach a quorum now, so earlier responses from unreachable nodes don't count.
     let counts = |&&(voter, vote): &&(ProcessId, VoterStatus)| {
         vote == VoterStatus::Counted && (!is_leader || is_reachable(voter))

@@ -127,8 +127,7 @@ pub(super) fn pause_badge(radius: f64) -> [Mark; 2] {
 fn role_words(context: Context, node: &NodeModel, look: Look) -> Vec<String> {
     let is_unknown = node.observed.as_ref().is_some_and(|member| !member.has_role);
     let is_client = matches!(context.state.service, Some(ServiceKind::Lease | ServiceKind::ZnodeQueue));
-    let is_replaced =
-        node.process.and_then(|process| Some(is_stale(context, process, node, context.state.find(process)?.1)));
+    let is_replaced = node.process.and_then(|process| Some(is_stale(context, node, context.state.find(process)?.1)));
     let protocol_word = |role| stage_message(role, node.role_state.label_id).map(|word| word.text());
     let own_word = match node.role_state.role {
         _ if look == Look::Down => return vec![t!("stage-role-down").to_owned()],

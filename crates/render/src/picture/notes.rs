@@ -7,6 +7,7 @@ use crate::model::{
 };
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::facts::Standing;
 use conclave_engine::sim::{ProcessId, Status, SubtitleKind};
 use conclave_text::{format_percent, t};
 
@@ -51,7 +52,7 @@ pub(super) fn notes(context: Context, process: ProcessId, node: &NodeModel, fact
         notes.extend(token_note(context, node));
         return notes;
     }
-    if is_stale(context, process, node, facts) && shows_role {
+    if is_stale(context, node, facts) && shows_role {
         notes.push(note(&[t!("stage-note-stale"), t!("stage-note-stale-short"), t!("stage-note-stale-shortest")]));
     }
     let verdict = context.state.store.as_ref().and_then(|store| store.notable_write());
@@ -78,10 +79,8 @@ pub(super) fn notes(context: Context, process: ProcessId, node: &NodeModel, fact
 }
 
 /// Whether the node acts as the leader although it has been replaced, in an election or in the service's records.
-pub(super) fn is_stale(context: Context, process: ProcessId, node: &NodeModel, facts: &NodeFacts) -> bool {
-    let is_leader = node.role_state.role == Role::Leader && process.is_node();
-    is_late_writer(context, node)
-        || leader_on_record(context).filter(|_| is_leader).map_or(facts.is_stale_leader, |leader| leader != process)
+pub(super) fn is_stale(context: Context, node: &NodeModel, facts: &NodeFacts) -> bool {
+    is_late_writer(context, node) || facts.standing == Standing::ReplacedLeader
 }
 
 /// Whether the node has stepped down, but still looks like an old leader because the stage shows its last write.
@@ -91,7 +90,7 @@ pub(super) fn is_late_writer(context: Context, node: &NodeModel) -> bool {
 
 /// Whether a leader is stale or can't reach a quorum.
 pub(super) fn is_powerless(context: Context, process: ProcessId, node: &NodeModel, facts: &NodeFacts) -> bool {
-    is_stale(context, process, node, facts) || reaches_quorum(context, process, facts) == Some(false)
+    is_stale(context, node, facts) || reaches_quorum(context, process, facts) == Some(false)
 }
 
 /// `None` if the algorithm has no quorum, or if that could be the answer to an open question.
@@ -114,7 +113,7 @@ fn leader_notes(context: Context, process: ProcessId, node: &NodeModel, facts: &
     let has_quorum = reaches_quorum(context, process, facts);
     let explains = |layer| context.options.explains(layer);
     if has_quorum == Some(false) && explains(StageLayer::Votes) {
-        notes.extend((!facts.is_stale_leader).then(|| note(&[t!("stage-tally-no-quorum")])));
+        notes.extend((!facts.is_outranked).then(|| note(&[t!("stage-tally-no-quorum")])));
         let cannot_commit = note(&[t!("stage-note-cannot-commit"), t!("stage-note-cannot-commit-short")]);
         notes.extend(explains(StageLayer::Log).then_some(cannot_commit));
     }
@@ -123,11 +122,11 @@ fn leader_notes(context: Context, process: ProcessId, node: &NodeModel, facts: &
     notes.extend(joint.map(joint_notes).unwrap_or_default());
     if let Some(token) = token_note(context, node).filter(|_| node.subtitle_kind != SubtitleKind::Token) {
         // A stale leader's token decides what becomes of its writes.
-        let index = if facts.is_stale_leader && context.is_fencing() { 0 } else { notes.len() };
+        let index = if facts.is_outranked && context.is_fencing() { 0 } else { notes.len() };
         notes.insert(index, token);
     }
     let role_layer = if state.service.is_some() { StageLayer::Service } else { StageLayer::Votes };
-    if facts.is_stale_leader || has_quorum == Some(false) || !explains(role_layer) {
+    if facts.is_outranked || has_quorum == Some(false) || !explains(role_layer) {
         return notes;
     }
     let role = match (&state.service, &node.followers) {
@@ -147,7 +146,7 @@ fn leader_notes(context: Context, process: ProcessId, node: &NodeModel, facts: &
         (None, None) if state.scene.nodes.len() == 1 || !context.shows(StageLayer::Messages) => return notes,
         (None, None) => note(&[t!("stage-note-heartbeats")]),
     };
-    notes.extend((state.service.is_none() || leader_on_record(context) == Some(process)).then_some(role));
+    notes.extend((state.service.is_none() || state.leader_on_record == Some(process)).then_some(role));
     notes
 }
 
@@ -158,12 +157,6 @@ fn token_note(context: Context, node: &NodeModel) -> Option<Note> {
     let token = format_term(node.token);
     let full = context.is_fencing().then(|| t!("stage-note-fencing-token", token));
     Some(full.into_iter().chain([t!("stage-node-token", token)]).collect())
-}
-
-/// The leader according to the coordination service.
-fn leader_on_record(context: Context) -> Option<ProcessId> {
-    let service = &context.state.scene.service;
-    service.recorded_leader.map(|(leader, ..)| leader).or(service.znodes.first().map(|znode| znode.owner))
 }
 
 /// The votes that a candidate shows. Every Zab server counts votes, but only for the server that it votes for.

@@ -1,8 +1,7 @@
 //! Finds the sides of a network partition and names them.
 
 use super::StageOptions;
-use crate::model::scene::all_processes;
-use conclave_engine::sim::{Inspection, Members, NodeSet, ProcessId, Simulation, Status};
+use conclave_engine::sim::{Inspection, Members, Node, NodeSet, ProcessId, Simulation};
 use conclave_text::t;
 
 /// A set of processes that has no working link to any other process.
@@ -23,10 +22,9 @@ impl Side {
 
 /// The sides of the partition, or nothing if the processes are connected, even indirectly or in one direction only.
 pub(super) fn find_sides(sim: &dyn Simulation, inspections: &[Inspection]) -> Vec<Side> {
-    let (kernel, network) = (sim.kernel(), &sim.kernel().network);
+    let network = sim.network();
     // The only link between two nodes reads better as a broken line.
-    let is_single_cut =
-        kernel.topology.process_count() == 2 && network.groups.is_empty() && network.isolated.is_empty();
+    let is_single_cut = sim.topology().process_count() == 2 && network.groups.is_empty() && network.isolated.is_empty();
     if network.cut_count == 0 || is_single_cut {
         return Vec::new();
     }
@@ -36,18 +34,18 @@ pub(super) fn find_sides(sim: &dyn Simulation, inspections: &[Inspection]) -> Ve
     }
     // While any node is in joint consensus, both voter lists matter.
     let joint = inspections.iter().filter_map(|node| node.members).find(|members| !members.outgoing_voters.is_empty());
-    let config = joint.unwrap_or(kernel.members);
-    let is_down = |&node: &ProcessId| kernel.statuses[kernel.topology.slot(node)] == Status::Down;
-    let crashed: NodeSet = kernel.topology.nodes().filter(is_down).collect();
+    let config = joint.unwrap_or(sim.members());
+    let crashed = sim.nodes_where(Node::is_down);
     let has_majority = groups.iter().any(|group| config.is_majority(nodes_in(group) - crashed));
     let side = |members: Vec<ProcessId>| {
-        let (nodes, total) = (nodes_in(&members), kernel.topology.nodes);
-        let titles = match kernel.topology.servers {
+        let nodes = nodes_in(&members);
+        let total = sim.topology().nodes;
+        let titles = match sim.topology().servers {
             0 => quorum_titles(config, nodes, crashed, has_majority),
             servers => service_titles(&members, servers),
         };
-        let neutral_title = match kernel.topology.servers {
-            0 if kernel.members.voters.len() == usize::from(total) => {
+        let neutral_title = match sim.topology().servers {
+            0 if sim.members().voters.len() == usize::from(total) => {
                 t!("stage-side-share", count = nodes.len(), total)
             }
             // A count would include the nodes that have no vote.
@@ -61,20 +59,22 @@ pub(super) fn find_sides(sim: &dyn Simulation, inspections: &[Inspection]) -> Ve
 
 /// The sets of processes that are connected, even indirectly or in one direction only. The store is in none.
 pub fn connected_groups(sim: &dyn Simulation) -> Vec<Vec<ProcessId>> {
-    let network = &sim.kernel().network;
+    let network = sim.network();
     let mut groups: Vec<Vec<ProcessId>> = Vec::new();
-    for first in all_processes(sim) {
+    for first in sim.topology().processes() {
         if groups.iter().any(|group| group.contains(&first)) {
             continue;
         }
         let mut reached = vec![first];
         let is_linked = |a, b| !network.is_cut(a, b) || !network.is_cut(b, a);
-        while let Some(next) = all_processes(sim)
+        while let Some(next) = sim
+            .topology()
+            .processes()
             .find(|process| !reached.contains(process) && reached.iter().any(|&other| is_linked(*process, other)))
         {
             reached.push(next);
         }
-        groups.push(all_processes(sim).filter(|process| reached.contains(process)).collect());
+        groups.push(sim.topology().processes().filter(|process| reached.contains(process)).collect());
     }
     groups
 }

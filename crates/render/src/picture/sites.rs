@@ -7,7 +7,7 @@ use super::text::Font;
 use super::{Context, StageOptions};
 use crate::anchor::Anchor;
 use crate::model::Point;
-use conclave_engine::sim::{Kernel, NodeSet, ProcessId, Region};
+use conclave_engine::sim::{NodeSet, ProcessId, Region, Simulation};
 use conclave_text::t;
 
 /// The least width for each node, and for a region without any.
@@ -25,13 +25,16 @@ pub(super) struct Site {
 
 impl Site {
     /// One for each region. Empty if the cluster has no service.
-    pub(super) fn all(kernel: &Kernel) -> Vec<Site> {
-        let regions = kernel.labels.regions.iter().filter(|_| kernel.topology.servers > 0);
-        let site = |region: &Region| Site {
-            nodes: region.nodes,
-            is_down: kernel.is_region_down(region),
-            is_cut_off: kernel.is_region_cut_off(region),
-            has_service: kernel.is_region_with_service(region),
+    pub(super) fn all(sim: &dyn Simulation) -> Vec<Site> {
+        let regions = sim.labels().regions.iter().filter(|_| sim.has_service());
+        let site = |region: &Region| {
+            let state = sim.region(region);
+            Site {
+                nodes: region.nodes,
+                is_down: state.is_down,
+                is_cut_off: state.is_cut_off,
+                has_service: state.reaches_service,
+            }
         };
         regions.map(site).collect()
     }

@@ -7,15 +7,16 @@ use super::sides::{Side, find_sides};
 use super::sites::Site;
 use super::store_state::StoreState;
 use super::timing::CustomTiming;
-use crate::model::scene::{Scene, all_processes};
+use crate::model::scene::Scene;
 use crate::model::{LinkModel, NodeModel, Tally, build_tally};
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
+use conclave_engine::sim::facts::Standing;
 use conclave_engine::sim::legend::LegendItem;
 use conclave_engine::sim::network::message::MessageKind;
 use conclave_engine::sim::{
-    ClusterLabels, CoordinationState, Inspection, Kernel, Members, Micros, ProcessId, ServerRank, ServiceQuorum,
-    Simulation, Status, TimerProgress,
+    ClusterLabels, CoordinationState, Inspection, Members, Micros, ProcessId, ServerRank, ServiceQuorum, Simulation,
+    Status, TimerProgress,
 };
 use conclave_text::Names;
 use conclave_text::narrators::zab;
@@ -39,8 +40,9 @@ pub(super) struct NodeFacts {
     pub tally: Option<Tally>,
     /// The next node in a ring election.
     pub successor: Option<ProcessId>,
-    /// Whether the node acts as leader although a later leader has been elected.
-    pub is_stale_leader: bool,
+    pub standing: Standing,
+    /// See `Facts::is_outranked`.
+    pub is_outranked: bool,
     pub crashed_as_leader: bool,
     /// Whether the node's link to the store is cut, as (outbound, inbound).
     pub store_cut: (bool, bool),
@@ -57,6 +59,7 @@ pub struct StageState {
     /// The sides of a partition. Empty if there is none.
     pub(super) sides: Vec<Side>,
     pub(super) service: Option<ServiceKind>,
+    pub(super) leader_on_record: Option<ProcessId>,
     /// The regions of a cluster that has a service.
     pub(super) sites: Vec<Site>,
     /// `None` if the service's members are in no region.
@@ -77,16 +80,16 @@ pub struct StageState {
 
 impl StageState {
     pub fn from_sim(sim: &dyn Simulation) -> StageState {
-        let inspections: Vec<Inspection> = all_processes(sim).map(|process| sim.inspect(process)).collect();
+        let inspections: Vec<Inspection> = sim.topology().processes().map(|process| sim.inspect(process)).collect();
         StageState::from_inspections(sim, &inspections)
     }
 
     /// Like `from_sim`, for a caller that keeps each process's inspection and refreshes only those that changed.
     pub fn from_inspections(sim: &dyn Simulation, inspections: &[Inspection]) -> StageState {
-        let (kernel, scene) = (sim.kernel(), Scene::from_inspections(sim, inspections));
-        let has_terms = kernel.has_terms();
+        let scene = Scene::from_inspections(sim, inspections);
+        let has_terms = sim.has_terms();
         let facts = |((process, inspection), node)| node_facts(sim, process, inspection, node);
-        let service = inspections.get(usize::from(kernel.topology.nodes)).map(|server| match &server.coordination {
+        let service = inspections.get(usize::from(sim.topology().nodes)).map(|server| match &server.coordination {
             Some(CoordinationState::Lease { .. }) => ServiceKind::Lease,
             Some(CoordinationState::Partition { in_sync, elr, .. }) => {
                 ServiceKind::Controller(in_sync.clone(), elr.clone())
@@ -95,20 +98,21 @@ impl StageState {
         });
         let is_ranked = inspections.iter().any(|inspection| inspection.rank.is_some());
         StageState {
-            facts: all_processes(sim).zip(inspections).zip(&scene.nodes).map(facts).collect(),
+            facts: sim.topology().processes().zip(inspections).zip(&scene.nodes).map(facts).collect(),
             names: Names::from_sim(sim),
-            labels: kernel.labels.clone(),
+            labels: sim.labels().clone(),
             timing: CustomTiming::from_sim(sim),
             sides: find_sides(sim, inspections),
             service,
-            sites: Site::all(kernel),
-            service_quorum: kernel.service_quorum(),
-            store: StoreState::from_kernel(kernel),
+            leader_on_record: sim.facts().leader_on_record(),
+            sites: Site::all(sim),
+            service_quorum: sim.service_quorum(),
+            store: StoreState::from_sim(sim),
             ranking: is_ranked.then(|| zab::ranking(sim, inspections)),
             is_ring: inspections.iter().any(|inspection| inspection.ring.is_some()),
-            members: kernel.members,
-            lost_writes: kernel.clients.lost_writes().map(|(_, index, (_, value))| (index, value)).collect(),
-            has_disabled_rules: kernel.disabled_rules != 0,
+            members: sim.members(),
+            lost_writes: sim.clients().lost_writes().map(|(_, index, (_, value))| (index, value)).collect(),
+            has_disabled_rules: sim.disabled_rules() != 0,
             has_terms,
             kinds: sim.message_kinds(),
             legend: sim.legend(),
@@ -182,18 +186,13 @@ impl StageState {
 }
 
 fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection, node: &NodeModel) -> NodeFacts {
-    let kernel = sim.kernel();
-    let slot = kernel.topology.slot(process);
-    let (role_state, is_down) = (inspection.role_state, kernel.statuses[slot] == Status::Down);
-    let is_replaced = || match kernel.has_terms() {
-        true => kernel.metrics.tenures.iter().any(|tenure| tenure.term > role_state.term),
-        false => is_replaced_without_terms(kernel, process, node),
-    };
+    let role_state = inspection.role_state;
+    let is_down = sim.node(process).is_down();
     NodeFacts {
-        color: match kernel.has_terms() {
-            _ if node.is_late_writer => tenure_color(kernel, process, kernel.now),
+        color: match sim.has_terms() {
+            _ if node.is_late_writer => tenure_color(sim, process, sim.now()),
             true => role_state.term,
-            false => kernel.tenure_number(process, role_state),
+            false => sim.facts().tenure_number(process, role_state),
         },
         tally: inspection
             .quorum
@@ -201,27 +200,17 @@ fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection,
             .filter(|_| !is_down)
             .map(|votes| build_tally(sim, process, inspection, votes)),
         successor: inspection.ring.and_then(|ring| ring.successor),
-        is_stale_leader: !is_down && role_state.role == Role::Leader && is_replaced(),
-        crashed_as_leader: is_down && kernel.runtimes[slot].role_when_stopped == Role::Leader,
-        board: BoardFacts::new(kernel, slot, inspection),
-        store_cut: (kernel.network.is_cut(process, ProcessId::Store), kernel.network.is_cut(ProcessId::Store, process)),
+        standing: sim.node(process).standing(),
+        is_outranked: sim.facts().is_outranked(process),
+        crashed_as_leader: is_down && sim.node(process).stopped_as_leader(),
+        board: BoardFacts::new(sim, process, inspection),
+        store_cut: (sim.network().is_cut(process, ProcessId::Store), sim.network().is_cut(ProcessId::Store, process)),
     }
 }
 
-/// Without terms, neither of two leaders outranks the other. The earlier one counts as replaced if it has lost all its
-/// followers, or is still finishing a task from before the later one took over.
-fn is_replaced_without_terms(kernel: &Kernel, leader: ProcessId, node: &NodeModel) -> bool {
-    let mut later = kernel.metrics.tenures.iter().rev().take_while(|tenure| tenure.process != leader);
-    let has_no_followers = node.followers.as_ref().is_some_and(Vec::is_empty);
-    let task_start = kernel.workers.get(kernel.topology.slot(leader)).map(|worker| worker.started_at);
-    later.any(|tenure| {
-        has_no_followers && tenure.until.is_none() || task_start < Some(tenure.from) && kernel.has_open_write(leader)
-    })
-}
-
 /// The color of the last tenure that `leader` began by the time `at`.
-pub(super) fn tenure_color(kernel: &Kernel, leader: ProcessId, at: Micros) -> Option<Term> {
-    let tenures = &kernel.metrics.tenures;
+pub(super) fn tenure_color(sim: &dyn Simulation, leader: ProcessId, at: Micros) -> Option<Term> {
+    let tenures = sim.facts().tenures();
     let index = tenures.iter().rposition(|tenure| tenure.process == leader && tenure.from <= at)?;
-    if kernel.has_terms() { tenures[index].term } else { Some(Term::new(index as u64 + 1)) }
+    if sim.has_terms() { tenures[index].term } else { Some(Term::new(index as u64 + 1)) }
 }

@@ -2,7 +2,7 @@
 
 use super::state::tenure_color;
 use conclave_engine::sim::cluster::term_and_role::{FencingToken, Term};
-use conclave_engine::sim::{FencingMode, Job, Kernel, LedgerEntry, Status, WriteOutcome};
+use conclave_engine::sim::{FencingMode, Job, LedgerEntry, ProcessId, Simulation, Status, WriteOutcome};
 
 /// The most seats, job runs or offsets that the store draws.
 pub(super) const MAX_ITEMS: u64 = 9;
@@ -25,12 +25,12 @@ pub(super) struct StoreState {
 
 impl StoreState {
     /// `None` if leaders have no workload.
-    pub fn from_kernel(kernel: &Kernel) -> Option<StoreState> {
-        if kernel.workload.job == Job::None {
+    pub fn from_sim(sim: &dyn Simulation) -> Option<StoreState> {
+        if !sim.has_workload() {
             return None;
         }
-        let store = &kernel.store;
-        let since = kernel.metrics.tenures.last().map_or(0, |tenure| tenure.from);
+        let store = sim.store();
+        let since = sim.facts().tenures().last().map_or(0, |tenure| tenure.from);
         let recent = || store.ledger.iter().rev().take(NOTABLE_FOR_WRITES).take_while(move |write| write.at >= since);
         // A conflict names the damage, so it outranks a later write that is merely stale.
         let verdict = match recent().find(|write| is_notable(write)) {
@@ -48,15 +48,15 @@ impl StoreState {
             write.number + MAX_ITEMS > latest || verdict.is_some_and(|verdict| verdict.number == write.number)
         };
         Some(StoreState {
-            job: kernel.workload.job,
-            status: kernel.statuses.get(kernel.topology.process_count()).copied().unwrap_or_default(),
+            job: sim.workload().job,
+            status: sim.node(ProcessId::Store).status(),
             highest_token: store.highest_token,
-            has_tokens: kernel.has_fencing_tokens || store.config.grants_tokens || store.highest_token.is_some(),
+            has_tokens: sim.leaders_have_tokens() || store.highest_token.is_some(),
             is_fencing: store.config.fencing != FencingMode::Off,
             verdict: verdict.copied(),
             applied: applied
                 .filter(is_shown)
-                .map(|write| (*write, tenure_color(kernel, write.writer, write.at)))
+                .map(|write| (*write, tenure_color(sim, write.writer, write.at)))
                 .collect(),
         })
     }

@@ -2,7 +2,6 @@
 
 use super::Context;
 use super::notes::Note;
-use crate::model::scene::all_processes;
 use conclave_engine::sim::{Micros, ProcessId, Simulation, Value};
 use conclave_formats::timeout_field;
 use conclave_text::{format_exact_range, t};
@@ -21,10 +20,11 @@ pub struct CustomTiming {
 
 impl CustomTiming {
     pub fn from_sim(sim: &dyn Simulation) -> CustomTiming {
-        let network = &sim.kernel().network;
+        let network = sim.network();
         let (default_delay, mut delays) = (network.config.latency, Vec::new());
-        for from in all_processes(sim) {
-            let links = all_processes(sim).filter(|&to| to != from).map(|to| (from, to, network.latency(from, to)));
+        for from in sim.topology().processes() {
+            let links =
+                sim.topology().processes().filter(|&to| to != from).map(|to| (from, to, network.latency(from, to)));
             delays.extend(links.filter(|link| link.2 != default_delay));
         }
         CustomTiming { default_delay, delays, timeouts: own_timeouts(sim) }
@@ -37,15 +37,15 @@ impl CustomTiming {
 }
 
 fn own_timeouts(sim: &dyn Simulation) -> Vec<(ProcessId, Value)> {
-    let (kernel, Some(field)) = (sim.kernel(), timeout_field(sim.setting_fields())) else { return Vec::new() };
-    let mut timeouts: Vec<_> = kernel.topology.nodes().map(|node| (node, sim.setting(node, field.key))).collect();
+    let Some(field) = timeout_field(sim.setting_fields()) else { return Vec::new() };
+    let mut timeouts: Vec<_> = sim.topology().nodes().map(|node| (node, sim.setting(node, field.key))).collect();
     let is_usual = |value: &Value| 2 * timeouts.iter().filter(|other| other.1 == *value).count() > timeouts.len();
     let usual = timeouts.iter().map(|timeout| timeout.1).find(is_usual);
     timeouts.retain(|timeout| Some(timeout.1) != usual);
     // Many scenarios give one node an earlier range only to make it the first leader.
     if let [(node, Value::Range(low, high))] = timeouts[..]
         && low != high
-        && kernel.metrics.tenures.first().is_some_and(|tenure| tenure.process == node)
+        && sim.facts().tenures().first().is_some_and(|tenure| tenure.process == node)
     {
         timeouts.clear();
     }

@@ -39,7 +39,7 @@ fn story_faults(story: &FigureStory, is_choice: bool) -> Result<Vec<(FaultSubjec
         player.advance(action.at.saturating_sub(player.now() + 1));
         let resolve = |target: Target| {
             let recorded = action.target.filter(|_| action.fault.target() == Some(target));
-            recorded.or_else(|| player.sim().kernel().resolve(target))
+            recorded.or_else(|| player.sim().resolve(target))
         };
         faults.extend(
             FaultSubject::of(&action.fault, &resolve).into_iter().map(|subject| (subject, action.fault.clone())),

@@ -3,7 +3,7 @@
 use super::scan::{KeyEvent, KeyEventKind};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::{CoordinationState, Micros, ProcessId, Simulation, Status, Target};
+use conclave_engine::sim::{CoordinationState, Micros, ProcessId, Simulation};
 
 /// Logs that haven't changed for this many simulation steps per node are taken to be stuck.
 const MAX_IDLE_STEPS_PER_NODE: usize = 400;
@@ -43,9 +43,8 @@ fn have_caught_up(logs: &[Progress]) -> bool {
 
 /// The logs of the running nodes that the leader can reach. Empty without a leader.
 fn reachable_logs(sim: &dyn Simulation) -> Vec<Progress> {
-    let kernel = sim.kernel();
-    let Some(leader) = kernel.resolve(Target::Leader) else { return Vec::new() };
-    let controller = (kernel.topology.servers > 0).then(|| sim.inspect(ProcessId::Server(1)).coordination).flatten();
+    let Some(leader) = sim.leader() else { return Vec::new() };
+    let controller = sim.service_record();
     let progress = |node: ProcessId| {
         let entries = sim.inspect(node).replica?.entries;
         Some(Progress {
@@ -55,8 +54,5 @@ fn reachable_logs(sim: &dyn Simulation) -> Vec<Progress> {
             is_in_sync: matches!(&controller, Some(CoordinationState::Partition { in_sync, .. }) if in_sync.contains(&node)),
         })
     };
-    let is_reachable = |&node: &ProcessId| {
-        kernel.statuses[kernel.topology.slot(node)] == Status::Up && !kernel.network.is_cut(leader, node)
-    };
-    kernel.topology.nodes().filter(is_reachable).filter_map(progress).collect()
+    sim.nodes_where(|node| node.hears(leader)).nodes().filter_map(progress).collect()
 }

@@ -8,7 +8,7 @@ use conclave_engine::playback::to_sim_time;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{Changes, Flight, FlightState, MILLISECOND, Micros, ProcessId, SECOND, Simulation, Status};
+use conclave_engine::sim::{Changes, Flight, MILLISECOND, Micros, ProcessId, SECOND, Simulation};
 use conclave_text::headline::reachable_voters;
 
 /// In slow motion, the real time that an election message of average latency takes to arrive.
@@ -105,7 +105,7 @@ impl ElectionPacer {
         self.renew_allowance(player.sim(), speed);
         // A rate is (simulated time, real time).
         let normal_rate = (u64::from(speed.0), u64::from(speed.1));
-        let (fastest, slowest) = player.sim().kernel().network.config.latency;
+        let (fastest, slowest) = player.sim().network().config.latency;
         let latency = fastest.midpoint(slowest);
         let can_slow = latency > 0 && latency < to_sim_time(ROUND_DURATION, speed);
         // A whole election can fit into one frame, so look for its start several times per message.
@@ -143,7 +143,7 @@ impl ElectionPacer {
 
     /// Allows slow motion again after a fault, a rewind, or an election that produced a lasting leader.
     fn renew_allowance(&mut self, sim: &dyn Simulation, speed: (u32, u32)) {
-        let tenures = &sim.kernel().metrics.tenures;
+        let tenures = sim.facts().tenures();
         // Without a leader, it is a client's request that starts a ballot.
         let actions = sim.history().actions.iter();
         let faults = actions.filter(|action| !action.fault.is_client_request() || !sim.elects_leader()).count();
@@ -161,13 +161,11 @@ impl ElectionPacer {
     /// Whether the election in progress is winnable or lacks a quorum. `None` if there is no election, or if its
     /// slow-motion budget is used up. With `slows_stale_write`, the first stale write counts as a winnable election.
     fn election_to_slow(&self, sim: &dyn Simulation, slows_stale_write: bool) -> Option<Election> {
-        let kernel = sim.kernel();
         let classify = |flight: &Flight| {
-            let lacks_quorum =
-                self.needs_quorum && reachable_voters(sim, flight.message.from) < kernel.members.quorum();
+            let lacks_quorum = self.needs_quorum && reachable_voters(sim, flight.message.from) < sim.members().quorum();
             if lacks_quorum { Election::WithoutQuorum } else { Election::Winnable }
         };
-        let elections = kernel.flights.iter().filter(|flight| is_election_step(sim, flight)).map(classify);
+        let elections = sim.messages_in_flight().filter(|flight| is_election_step(sim, flight)).map(classify);
         let stale_write = (slows_stale_write && is_first_stale_write_in_flight(sim)).then_some(Election::Winnable);
         elections.chain(stale_write).filter(|&election| self.allowance[election as usize] > 0).max()
     }
@@ -175,20 +173,19 @@ impl ElectionPacer {
 
 /// Whether a message in flight helps to choose a leader or announces the winner.
 fn is_election_step(sim: &dyn Simulation, flight: &Flight) -> bool {
-    let kernel = sim.kernel();
     // A message that is held up on a slow link is readable at the normal speed.
-    if flight.state != FlightState::InFlight || kernel.now > flight.sent_at + kernel.network.config.latency.1 {
+    if sim.now() > flight.sent_at + sim.network().config.latency.1 {
         return false;
     }
     // Writes to the store have kinds that the protocol doesn't list.
     let Some(kind) = sim.message_kinds().get(usize::from(flight.message.kind)) else { return false };
     let (from, to) = (flight.message.from, flight.message.to);
-    if [from, to].iter().any(|&process| kernel.statuses[kernel.topology.slot(process)] != Status::Up) {
+    if [from, to].iter().any(|&process| !sim.node(process).is_up()) {
         return false;
     }
-    let state = |process: ProcessId| kernel.role_states[kernel.topology.slot(process)];
+    let state = |process: ProcessId| sim.node(process).role_state();
     let is_leader = |node: ProcessId| node.is_node() && state(node).role == Role::Leader;
-    let latest_tenure = kernel.metrics.tenures.last();
+    let latest_tenure = sim.facts().tenures().last();
     if latest_tenure.is_some_and(|tenure| tenure.process == from && tenure.from == flight.sent_at) {
         return true;
     }

@@ -3,7 +3,7 @@
 
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::{Fault, Flight, FlightState, Initiator, ProcessId, Simulation, Verdict};
+use conclave_engine::sim::{Fault, Flight, Initiator, ProcessId, Simulation, Verdict};
 
 /// Bounds the search for the conflict that follows a stale write.
 const MAX_LOOKAHEAD_STEPS: usize = 5_000;
@@ -37,7 +37,7 @@ pub(super) struct Outcomes {
 
 impl Outcomes {
     pub fn of(sim: &dyn Simulation) -> Outcomes {
-        let stats = &sim.kernel().store.stats;
+        let stats = &sim.store().stats;
         Outcomes {
             is_corrupted: stats.corrupted > 0,
             has_conflict: stats.conflicts() > 0,
@@ -72,17 +72,18 @@ impl Outcomes {
 
 /// How far the store has moved past the write that the user's last action, a pause, is holding back.
 fn items_behind(sim: &dyn Simulation) -> Option<u64> {
-    let latest = sim.kernel().store.ledger.back()?.number;
+    let latest = sim.store().ledger.back()?.number;
     let action = sim.history().actions.iter().rfind(|action| action.initiator == Initiator::User)?;
     let paused = action.target.filter(|_| matches!(action.fault, Fault::Pause(_)))?;
-    latest.checked_sub(sim.kernel().current_task(paused)?)
+    latest.checked_sub(sim.node(paused).work().task()?)
 }
 
 /// Whether the leaders' next writes conflict. A stale write often does no visible harm until the new leader repeats it.
 fn is_conflict_coming(player: &mut Player) -> bool {
-    let kernel = player.sim().kernel();
-    let cycle = kernel.workload.interval + 2 * kernel.workload.duration + 4 * kernel.network.config.latency.1;
-    let (from, until) = (player.moment(), kernel.now + cycle);
+    let sim = player.sim();
+    let cycle = sim.workload().interval + 2 * sim.workload().duration + 4 * sim.network().config.latency.1;
+    let from = player.moment();
+    let until = sim.now() + cycle;
     let (mut has_conflict, mut steps) = (false, 0);
     player.scan(from, until, &mut |player| {
         has_conflict = Outcomes::of(player.sim()).has_conflict;
@@ -94,11 +95,10 @@ fn is_conflict_coming(player: &mut Player) -> bool {
 
 /// Whether a replaced leader's write is on its way to a store that has neither rejected nor been damaged by one yet.
 pub(super) fn is_first_stale_write_in_flight(sim: &dyn Simulation) -> bool {
-    let kernel = sim.kernel();
-    let Some(latest) = kernel.metrics.tenures.last() else { return false };
+    let Some(latest) = sim.facts().tenures().last() else { return false };
     let is_stale_write = |flight: &Flight| {
         let is_write = flight.message.to == ProcessId::Store && flight.shape == Shape::Write;
-        is_write && flight.state == FlightState::InFlight && flight.message.from != latest.process
+        is_write && flight.message.from != latest.process
     };
-    kernel.store.stats.conflicts() + kernel.store.stats.rejected == 0 && kernel.flights.iter().any(is_stale_write)
+    sim.store().stats.conflicts() + sim.store().stats.rejected == 0 && sim.messages_in_flight().any(is_stale_write)
 }

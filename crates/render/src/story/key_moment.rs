@@ -28,7 +28,7 @@ pub fn default_start(recording: &Recording, captions: &CaptionTrack) -> Result<M
     Ok(match (first_caption, first_action(&mut player, first_caption)) {
         (Some(caption), action) if action.is_none_or(|action| caption < action) => caption,
         (_, Some(action)) => {
-            let first_leader = player.sim().kernel().metrics.tenures.first().map(|tenure| tenure.from);
+            let first_leader = player.sim().facts().tenures().first().map(|tenure| tenure.from);
             let start = shortly_before(&mut player, action);
             if first_leader.is_some_and(|elected| elected <= start) { start } else { 0 }
         }
@@ -46,7 +46,7 @@ fn first_action(player: &mut Player, until: Option<Micros>) -> Option<Micros> {
     let limit = if player.has_scheduled_action() { step_budget(recording) } else { event_limit(recording) };
     while player.sim().history().actions.is_empty() {
         let steps = player.moment().steps;
-        if steps >= limit || until.is_some_and(|until| player.now() > until) || is_overloaded(player.sim().kernel()) {
+        if steps >= limit || until.is_some_and(|until| player.now() > until) || is_overloaded(player.sim()) {
             return None;
         }
         player.step();
@@ -97,7 +97,8 @@ fn find_key_span(recording: &Recording, captions: &CaptionTrack) -> Result<TimeS
     let mut player = player_at(recording, start).or_else(|_| player_at(recording, 0))?;
     let from = player.now();
     let events = scan(&mut player, None, captions).events;
-    let (kernel, reached) = (player.sim().kernel(), player.now());
+    let sim = player.sim();
+    let reached = player.now();
     let first = |kind| events.iter().find(|event| event.kind == kind).map(|event| event.at);
     // The last instant before the action that follows the time `at`.
     let undisturbed_until = |at: Micros| {
@@ -106,13 +107,13 @@ fn find_key_span(recording: &Recording, captions: &CaptionTrack) -> Result<TimeS
             .find(|event| event.at > at && event.kind == KeyEventKind::Fault)
             .map_or(Micros::MAX, |it| it.at - 1)
     };
-    let first_leader = kernel.metrics.tenures.first().map(|tenure| tenure.from);
+    let first_leader = sim.facts().tenures().first().map(|tenure| tenure.from);
     let decisive =
         [KeyEventKind::Damage, KeyEventKind::FencedWrite, KeyEventKind::Violation].into_iter().find_map(first);
     let decisive = decisive.or_else(|| {
         // Wait for the followers to hear from the new leader.
         let elected = failover(&events, first_leader?)?;
-        Some((elected + 2 * kernel.network.config.latency.1).min(undisturbed_until(elected)))
+        Some((elected + 2 * sim.network().config.latency.1).min(undisturbed_until(elected)))
     });
     let last_caption = captions.cues().iter().rfind(|cue| !cue.text.is_empty() && cue.at <= reached + AFTERMATH);
     let to = match (decisive, last_caption) {

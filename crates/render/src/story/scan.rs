@@ -4,7 +4,7 @@ use super::tempo::Traffic;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Milestone, MilestoneKind, Recording, step_budget};
 use conclave_engine::scenarios::StageLayer;
-use conclave_engine::sim::{EventId, EventKind, FIRST_STORE_KIND, FlightState, Micros, SECOND, Simulation};
+use conclave_engine::sim::{EventId, EventKind, FIRST_STORE_KIND, Micros, SECOND, Simulation};
 use conclave_text::headline::reachable_voters;
 
 /// The most simulation steps in one story. Checking this limit takes a fraction of a second.
@@ -80,10 +80,10 @@ pub fn scan(player: &mut Player, to: Option<Micros>, captions: &CaptionTrack) ->
         if scan.events.len() > known || awaits_action || now.at <= last_cue {
             eventful = now;
         }
-        let metrics = &player.sim().kernel().metrics;
+        let facts = player.sim().facts();
         let is_stable = player.sim().history().actions.len() >= action_count
-            && metrics.has_quorum_leader()
-            && !metrics.has_multiple_leaders();
+            && facts.has_followed_leader()
+            && !facts.has_rival_claims();
         let has_settled =
             now.at > eventful.at + SETTLING_TIME || is_stable && now.steps > eventful.steps + settling_steps;
         if to.is_none() && has_settled {
@@ -96,7 +96,7 @@ impl Scan {
     /// Records the events of the current instant, and the messages that are already in flight.
     fn record_start(&mut self, player: &Player) {
         let (now, played) = (player.now(), player.sim().event_count());
-        for flight in player.sim().kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight) {
+        for flight in player.sim().messages_in_flight() {
             if flight.message.kind < self.first_hidden_kind {
                 self.traffic.add(now, flight.arrives_at.max(now), flight.arrives_at.saturating_sub(flight.sent_at));
             }
@@ -112,8 +112,7 @@ impl Scan {
                 && message.kind < self.first_hidden_kind
             {
                 // A lost message is drawn for part of its way.
-                let latency =
-                    arrives_at.map_or(sim.kernel().network.config.latency.1, |at| at.saturating_sub(event.at));
+                let latency = arrives_at.map_or(sim.network().config.latency.1, |at| at.saturating_sub(event.at));
                 self.traffic.add(event.at, event.at + latency, latency);
             }
         }
@@ -158,7 +157,7 @@ fn tends_to_repeat(milestone: &Milestone, sim: &dyn Simulation) -> bool {
     match milestone.kind {
         MilestoneKind::Rejection | MilestoneKind::Corruption | MilestoneKind::WriteLost => true,
         MilestoneKind::Election => {
-            sim.requires_majority() && reachable_voters(sim, milestone.process) < sim.kernel().members.quorum()
+            sim.requires_majority() && reachable_voters(sim, milestone.process) < sim.members().quorum()
         }
         _ => false,
     }

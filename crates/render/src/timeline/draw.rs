@@ -7,7 +7,7 @@ use super::{lanes, markers, messages};
 use crate::anchor::Anchor;
 use conclave_engine::playback::Milestone;
 use conclave_engine::playback::timeline::{LaneState, Lanes, Span, TimelineIndex};
-use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::cluster::term_and_role::RoleState;
 use conclave_engine::sim::{MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Simulation};
 use conclave_text::{Words, format_instant, format_number, role_title, t, with_names};
 
@@ -51,14 +51,14 @@ impl LaneSource for TimelineScene<'_> {
     /// When not all lane labels fit, the leader, the selected node and all non-node lanes keep theirs.
     fn has_label_priority(&self, row: usize) -> bool {
         let Lane::Node(node) = self.layout.lanes[row] else { return true };
-        self.selected == Some(ProcessId::Node(node)) || self.sim.kernel().role_states[row].role == Role::Leader
+        self.selected == Some(ProcessId::Node(node)) || self.sim.node(ProcessId::Node(node)).is_leader()
     }
 
     fn bar_labels(&self, row: usize, span: &Span) -> [String; 2] {
         let term = span.term.map_or_else(String::new, |term| self.words.term(term));
         // The slim timeline has no lane labels, so the bar must name the leader.
         if self.layout.slim {
-            let leader = self.sim.kernel().topology.process_at(row);
+            let leader = self.sim.topology().process_at(row);
             return [with_names(self.sim, self.words.describe_leader(leader, span.term)), term];
         }
         let title =

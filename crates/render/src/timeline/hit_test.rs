@@ -53,7 +53,7 @@ pub fn hit_test(scene: &TimelineScene<'_>, (x, y): (f64, f64)) -> Option<Hit> {
     let (_, segment) = candidates
         .filter(|(distance, _)| *distance <= TOLERANCE_PX)
         .min_by_key(|(distance, _)| (*distance * 100.0) as u64)?;
-    let topology = scene.sim.kernel().topology;
+    let topology = scene.sim.topology();
     let (from, to) = (topology.process_at(usize::from(segment.from)), topology.process_at(usize::from(segment.to)));
     Some(Hit { event: segment.sent_event, message: Some(MessageId { from, to, nth: segment.sequence }) })
 }

@@ -66,7 +66,7 @@ pub(super) fn draw_node_lanes(source: &dyn LaneSource, list: &mut DisplayList) -
 /// Draws the node, service, store and client lanes. Returns the bar labels for the caller to draw on top of the arrows.
 pub(super) fn draw_all_lanes(scene: &TimelineScene<'_>, list: &mut DisplayList) -> Vec<Text> {
     let mut paths = LanePaths::default();
-    let topology = scene.sim.kernel().topology;
+    let topology = scene.sim.topology();
     for (row, &lane) in scene.layout.lanes.iter().enumerate() {
         let y = scene.layout.y(row);
         match lane {
@@ -203,7 +203,7 @@ fn add_server_line(scene: &TimelineScene<'_>, slot: usize, y: f64, paths: &mut L
     let layout = scene.layout;
     let (from, until) = layout.time_range();
     let spans = scene.index.lanes.within(slot, from, until);
-    let is_store = slot == scene.sim.kernel().topology.process_count();
+    let is_store = slot == scene.sim.topology().process_count();
     let mut x0 = layout.gutter();
     let mut is_up = is_store && spans.first().is_none_or(|span| span.at > from);
     for span in spans {

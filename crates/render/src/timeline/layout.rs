@@ -1,7 +1,7 @@
 //! The timeline's coordinate system: lanes from top to bottom, and time from left to right.
 
 use crate::picture::Font;
-use conclave_engine::sim::{HOUR, Job, MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Simulation, Topology};
+use conclave_engine::sim::{HOUR, MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Simulation, Topology};
 use conclave_text::t;
 
 /// The visible time range, in fractional microseconds.
@@ -44,7 +44,8 @@ const MAX_LABEL_REM: f64 = 5.5;
 impl Lane {
     /// The lane's label: the name that the scenario gives it, shortened if necessary, or else its default name.
     pub fn name(self, sim: &dyn Simulation) -> String {
-        let (labels, topology) = (&sim.kernel().labels, sim.kernel().topology);
+        let labels = sim.labels();
+        let topology = sim.topology();
         let own_name = match self {
             Lane::Node(node) => labels.name(ProcessId::Node(node), topology),
             Lane::Service => labels.service.clone(),
@@ -66,10 +67,9 @@ impl Lane {
 
 /// One lane per node, followed by lanes for the service and the store if the simulation has them.
 pub fn lanes_for(sim: &dyn Simulation) -> Vec<Lane> {
-    let kernel = sim.kernel();
-    let nodes = (1..=kernel.topology.nodes).map(Lane::Node);
-    let service = (kernel.topology.servers > 0).then_some(Lane::Service);
-    let store = (kernel.workload.job != Job::None).then_some(Lane::Store);
+    let nodes = (1..=sim.topology().nodes).map(Lane::Node);
+    let service = sim.has_service().then_some(Lane::Service);
+    let store = sim.has_workload().then_some(Lane::Store);
     nodes.chain(service).chain(store).collect()
 }
 

@@ -71,7 +71,7 @@ fn sender_tenure(scene: &TimelineScene<'_>, segment: &Segment) -> Option<u64> {
 /// the message has no end time, stays within one lane, or has an endpoint without a lane.
 pub(super) fn arrow_endpoints(scene: &TimelineScene<'_>, segment: &Segment) -> Option<((f64, f64), (f64, f64))> {
     let layout = scene.layout;
-    let topology = scene.sim.kernel().topology;
+    let topology = scene.sim.topology();
     let (from, to) = (layout.row(topology, segment.from)?, layout.row(topology, segment.to)?);
     if from == to || segment.end_at == u64::MAX {
         return None;
@@ -121,7 +121,7 @@ pub(super) fn add_cross((x, y): (f64, f64), size: f64, path: &mut PathBuilder) {
 /// Draws a histogram of the messages sent in each lane, with routine messages in gray.
 pub(super) fn draw_histogram(scene: &TimelineScene<'_>, list: &mut DisplayList) {
     let layout = scene.layout;
-    let topology = scene.sim.kernel().topology;
+    let topology = scene.sim.topology();
     let bucket = scene.index.traffic.width() as f64;
     // Each column spans whole buckets and is at least three pixels wide.
     let per_column = (3.0 * layout.micros_per_px() / bucket).ceil().max(1.0);
@@ -192,7 +192,7 @@ fn lane_slots(topology: Topology, lane: Lane) -> Vec<usize> {
 pub(super) fn draw_store_writes(scene: &TimelineScene<'_>, list: &mut DisplayList) {
     let layout = scene.layout;
     let Some(row) = layout.lanes.iter().position(|lane| *lane == Lane::Store) else { return };
-    let store = scene.sim.kernel().topology.slot(ProcessId::Store) as u8;
+    let store = scene.sim.topology().slot(ProcessId::Store) as u8;
     let y = layout.y(row);
     let radius = (layout.lane_height() * 0.42).min(0.6 * layout.rem);
     let (from, until) = layout.time_range();

@@ -166,7 +166,7 @@ fn a_duel_shows_both_values_and_names_the_chosen_one_without_election_words() {
     let (mut messages, mut drawn) = (Vec::new(), String::new());
     for at in (84..2_000).step_by(3) {
         let sim = run.run_until(ms(at)).sim.as_ref();
-        collect_visible_messages(sim.kernel(), sim.now(), &mut messages);
+        collect_visible_messages(sim, sim.now(), &mut messages);
         let picture = board(sim);
         let svg = picture.render(&picture.sprites(&messages), sim.now());
         let mut words = vec![svg.clone(), picture.describe_board()];

@@ -19,7 +19,7 @@ struct Viewer {
 impl Viewer {
     fn new(setup: &Setup) -> Viewer {
         let player = Player::new(setup.recording()).expect("valid setup");
-        Viewer { player, pacer: ElectionPacer::new(&setup.scenario), speed: SPEEDS[default_speed(&setup)] }
+        Viewer { player, pacer: ElectionPacer::new(&setup.scenario), speed: SPEEDS[default_speed(setup)] }
     }
 
     fn with_leader(setup: &Setup) -> Viewer {
@@ -41,7 +41,7 @@ impl Viewer {
     }
 
     fn leader(&self) -> Option<ProcessId> {
-        self.player.sim().kernel().resolve(Target::Leader)
+        self.player.sim().leader()
     }
 }
 

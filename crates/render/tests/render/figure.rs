@@ -121,7 +121,7 @@ fn a_figure_ends_after_its_logs_have_caught_up() {
         let recording = parse(&fields);
         let player =
             player_at(&recording, Story::plan(&recording, None, None).expect("a story").span().to).expect("a run");
-        for node in player.sim().kernel().topology.nodes() {
+        for node in player.sim().topology().nodes() {
             let log = player.sim().inspect(node).replica.expect("a log").entries;
             assert!(log.iter().any(|entry| entry.value.is_some() && entry.is_committed), "{node} in {fields}");
         }

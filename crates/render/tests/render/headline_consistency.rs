@@ -14,7 +14,7 @@ use conclave_text::headline::{Severity, headline};
 
 /// Picks a fault that a user might inject, based on the random number `bits`.
 fn random_fault(sim: &dyn Simulation, bits: u64) -> Fault {
-    let nodes: Vec<ProcessId> = sim.kernel().topology.nodes().collect();
+    let nodes: Vec<ProcessId> = sim.topology().nodes().collect();
     let target = Target::Process(nodes[(bits / 8) as usize % nodes.len()]);
     let side = nodes.iter().take(1 + (bits / 64) as usize % nodes.len()).map(|&node| Target::Process(node)).collect();
     match bits % 8 {
@@ -37,12 +37,11 @@ fn assert_consistent(sim: &dyn Simulation, words: &Words, context: &str) {
     let leaders = nodes().filter(is_leader).count();
     match head.severity {
         Severity::SplitBrain => assert!(leaders > 1, "only {leaders} on the stage; {context}"),
-        Severity::Normal if head.title.starts_with("Fencing stopped") => assert!(sim.kernel().store.stats.rejected > 0),
+        Severity::Normal if head.title.starts_with("Fencing stopped") => assert!(sim.store().stats.rejected > 0),
         Severity::Normal => assert!(leaders < 2, "{leaders} on the stage; {context}"),
         _ => {}
     }
-    let kernel = sim.kernel();
-    let network = &kernel.network;
+    let network = sim.network();
     if head.details.contains("writing to the store") {
         let is_writing = |node: &&NodeModel| {
             let process = node.process.expect("a node");
@@ -52,7 +51,7 @@ fn assert_consistent(sim: &dyn Simulation, words: &Words, context: &str) {
     }
     assert_eq!(
         head.severity == Severity::Corruption || head.details.contains("is still corrupted"),
-        kernel.store.stats.corrupted > 0,
+        sim.store().stats.corrupted > 0,
         "{context}"
     );
     let tally_of = |node: &NodeModel| {
@@ -91,7 +90,7 @@ fn assert_consistent(sim: &dyn Simulation, words: &Words, context: &str) {
         let process = node.process.expect("a node");
         for &follower in node.followers.iter().flatten() {
             assert!(!network.is_cut(process, follower), "{follower} cannot follow {process}; {context}");
-            let status = kernel.statuses[kernel.topology.slot(follower)];
+            let status = sim.node(follower).status();
             assert!(status != Status::Down, "{follower} is down and follows {process}; {context}");
         }
         if head.title == format!("No node hears from {process}") && node.status != Status::Down {

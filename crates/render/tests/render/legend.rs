@@ -23,7 +23,7 @@ fn failover_symbols(setup: &Setup) -> Vec<String> {
     player.advance(setup.preview_time() + SECOND);
     player.apply_action(Fault::Crash(Target::Leader));
     let (crashed_at, mut seen, mut symbols) = (player.now(), Vec::new(), Vec::new());
-    let elected_at = |player: &Player| player.sim().kernel().metrics.tenures.last().expect("a leader").from;
+    let elected_at = |player: &Player| player.sim().facts().tenures().last().expect("a leader").from;
     while elected_at(&player) < crashed_at || player.now() < elected_at(&player) + 200 * MILLISECOND {
         player.advance(10 * MILLISECOND);
         for message in messages(player.sim()) {

@@ -24,7 +24,7 @@ pub fn picture(sim: &dyn Simulation, options: &StageOptions) -> Picture {
 
 pub fn messages(sim: &dyn Simulation) -> Vec<VisibleMessage> {
     let mut messages = Vec::new();
-    collect_visible_messages(sim.kernel(), sim.now(), &mut messages);
+    collect_visible_messages(sim, sim.now(), &mut messages);
     messages
 }
 

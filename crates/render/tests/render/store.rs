@@ -31,8 +31,8 @@ fn step_until(run: &mut ScenarioRun, holds: impl Fn(&dyn Simulation) -> bool) {
 #[test]
 fn a_seat_that_is_sold_twice_turns_red_and_names_both_sellers() {
     let mut run = ScenarioRun::builtin("raft-minority-writes");
-    step_until(&mut run, |sim| sim.kernel().store.stats.lost_updates > 0);
-    let seat = run.sim.kernel().store.ledger.back().expect("a write").number + 1;
+    step_until(&mut run, |sim| sim.store().stats.lost_updates > 0);
+    let seat = run.sim.store().ledger.back().expect("a write").number + 1;
     let picture = picture(run.sim.as_ref(), &laptop());
     assert!(verdict(&picture).contains(&format!(" sold seat {seat} to ")), "{}", verdict(&picture));
     assert!(verdict(&picture).contains("N1") && verdict(&picture).contains("N5"));
@@ -45,7 +45,7 @@ fn a_rejection_appears_only_once_the_write_has_arrived() {
     let mut run = ScenarioRun::new(&builtin_scenario("raft-minority-writes").with_correct_fencing());
     let has_shield = |sim: &dyn Simulation| render_marks(&picture(sim, &laptop()).store).contains("st-shield");
     step_until(&mut run, has_shield);
-    let write = *run.sim.kernel().store.ledger.back().expect("a write");
+    let write = *run.sim.store().ledger.back().expect("a write");
     assert!(write.outcome == WriteOutcome::Rejected && run.sim.now() - write.at < MILLISECOND, "{write:?}");
     let expected = format!("Rejected N1's sale of seat {}: token 1 is lower than 2", write.number + 1);
     let phone = picture(run.sim.as_ref(), &StageOptions { width: 375.0, height: 400.0, ..laptop() });
@@ -64,14 +64,13 @@ fn a_woken_writer_looks_stale_until_its_write_lands_in_every_algorithm_and_workl
     for (algorithm, job) in sweep::sample(cases, 7) {
         let mut run = run(&format!("{{algorithm: {algorithm}, work: {{job: {job}}}}}"), 5 * SECOND);
         let old = run.leaders()[0];
-        step_until(&mut run, |sim| sim.kernel().current_task(old).is_some());
+        step_until(&mut run, |sim| sim.node(old).work().task().is_some());
         run.sim.inject(Initiator::User, &Fault::Pause(Target::Process(old)));
         let paused = picture(run.sim.as_ref(), &laptop());
         assert!(verdict(&paused).starts_with(&format!("{old} was paused")), "{}", verdict(&paused));
         run.run_until(20 * SECOND);
         run.sim.inject(Initiator::User, &Fault::Resume(Target::Process(old), ResumeOrder::TimersFirst));
-        let writes =
-            |sim: &dyn Simulation| sim.kernel().store.ledger.back().filter(|write| write.writer == old).copied();
+        let writes = |sim: &dyn Simulation| sim.store().ledger.back().filter(|write| write.writer == old).copied();
         let write = loop {
             let picture = picture(run.sim.as_ref(), &laptop());
             let node = &picture.nodes[usize::from(old.number()) - 1];
@@ -94,7 +93,7 @@ fn a_woken_writer_looks_stale_until_its_write_lands_in_every_algorithm_and_workl
 #[test]
 fn a_small_stage_keeps_the_verdict_and_a_small_compared_run_keeps_the_seats() {
     let mut run = ScenarioRun::builtin("raft-minority-writes");
-    step_until(&mut run, |sim| sim.kernel().store.stats.lost_updates > 0);
+    step_until(&mut run, |sim| sim.store().stats.lost_updates > 0);
     let [alone, compared] = [false, true].map(|is_compared| {
         picture(run.sim.as_ref(), &StageOptions { width: 375.0, height: 210.0, is_compared, ..laptop() })
     });

@@ -2,7 +2,7 @@
 
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::{FlightState, MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
 use conclave_formats::RunSource;
 use conclave_formats::replay::player_at;
 use conclave_render::story::{Pace, Story, key_moment};
@@ -65,7 +65,7 @@ fn heartbeats_move_calmly_however_rare_they_are() {
         let story = Story::plan(&run, None, None).expect("a story");
         assert!(story.frames().iter().all(|frame| frame.pace == Pace::Normal), "{settings}");
         let is_busy = |player: &Player, story: &Story| {
-            let in_flight = player.sim().kernel().flights.iter().any(|flight| flight.state == FlightState::InFlight);
+            let in_flight = player.sim().messages_in_flight().next().is_some();
             in_flight && player.now() < story.span().to
         };
         assert!(time_while(&run, &story, is_busy) >= 2 * SECOND, "{settings}");
@@ -83,7 +83,7 @@ fn a_figure_ends_on_the_damage_that_its_last_caption_reports() {
         ));
         let story = Story::plan(&run, None, None).expect("a story");
         let end = player_at(&run, story.span().to).expect("a valid run");
-        assert_eq!(end.sim().kernel().store.stats.corrupted, 1, "{trigger}");
+        assert_eq!(end.sim().store().stats.corrupted, 1, "{trigger}");
         assert!(time_while(&run, &story, |player, story| story.captions().at(player.now()).is_some()) >= SECOND);
     }
 }
@@ -120,7 +120,7 @@ fn a_figure_plays_on_until_its_button_starts_a_new_story() {
     let story = Story::plan(player.recording(), Some(player.now()), None).expect("a story");
     assert!(story.frames()[0].hold() == 0 && story.frames().iter().any(|frame| frame.pace == Pace::SlowMotion));
     player.seek(story.span().to);
-    assert_eq!(player.sim().kernel().metrics.tenures.len(), 2);
+    assert_eq!(player.sim().facts().tenures().len(), 2);
 }
 
 #[test]
@@ -130,15 +130,15 @@ fn the_key_moment_is_the_most_telling_event() {
         player_at(&run, key_moment(&run).expect("a moment")).expect("a valid run")
     };
     let fenced = at_key(PAUSE_AND_FENCE);
-    assert!(fenced.sim().kernel().store.stats.rejected == 1 && fenced.now() < 5_300 * MILLISECOND);
+    assert!(fenced.sim().store().stats.rejected == 1 && fenced.now() < 5_300 * MILLISECOND);
     let unfenced = at_key(&PAUSE_AND_FENCE.replace("work: {", "store: { fencing: off }, work: {"));
-    assert_eq!(unfenced.sim().kernel().store.stats.corrupted, 1);
+    assert_eq!(unfenced.sim().store().stats.corrupted, 1);
     let violation =
         at_key(&PAUSE_AND_FENCE.replace("work: { job: scheduler }, ", "").replace("at work after 2 writes", "elected"));
-    assert!(violation.sim().kernel().metrics.has_multiple_leaders());
+    assert!(violation.sim().facts().has_rival_claims());
     let failover =
         at_key("{ algorithm: raft, script: [{ when: quiet for 1s, crash: leader }, { at: 9s, restart: leader }] }");
-    assert!(failover.sim().kernel().metrics.tenures.len() == 2 && failover.now() < 2 * SECOND);
+    assert!(failover.sim().facts().tenures().len() == 2 && failover.now() < 2 * SECOND);
     assert_eq!(
         at_key("{ algorithm: raft, script: [{ at: 1s, caption: a }, { at: 7s, caption: b }] }").now(),
         7 * SECOND
@@ -146,5 +146,5 @@ fn the_key_moment_is_the_most_telling_event() {
     let described = "{ algorithm: raft, script: [{ at: 1s, crash: leader, caption: a }, { at: 1600ms, caption: b }] }";
     assert_eq!(at_key(described).now(), 1_600 * MILLISECOND);
     let plain = at_key("algorithm: raft");
-    assert_eq!(plain.now(), plain.sim().kernel().metrics.tenures[0].from + 400 * MILLISECOND);
+    assert_eq!(plain.now(), plain.sim().facts().tenures()[0].from + 400 * MILLISECOND);
 }

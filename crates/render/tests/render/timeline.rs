@@ -80,10 +80,10 @@ fn assert_same(a: &TimelineIndex, b: &TimelineIndex, slots: usize, until: Micros
 fn lane_records_candidate_leader_and_down_spans() {
     let mut player = new_player(new_scenario("raft", 5));
     player.advance(600 * MILLISECOND);
-    let leader = player.sim().kernel().resolve(Target::Leader).expect("a leader");
+    let leader = player.sim().leader().expect("a leader");
     player.apply_action(Fault::Crash(Target::Leader));
     player.advance(100 * MILLISECOND);
-    let slot = player.sim().kernel().topology.slot(leader);
+    let slot = player.sim().topology().slot(leader);
     let states: Vec<LaneState> = player.timeline().lanes.spans(slot).iter().map(|span| span.state).collect();
     assert_eq!(states.first(), Some(&LaneState::Up));
     assert!(states.ends_with(&[LaneState::Leader, LaneState::Down]), "{states:?}");
@@ -94,15 +94,14 @@ fn lane_records_candidate_leader_and_down_spans() {
 fn slim_timeline_stacks_concurrent_leaders() {
     let mut player = new_player(new_scenario("raft", 5));
     player.advance(600 * MILLISECOND);
-    let old = player.sim().kernel().resolve(Target::Leader).expect("a leader");
+    let old = player.sim().leader().expect("a leader");
     player.apply_action(Fault::Isolate(Target::Process(old)));
     player.advance(600 * MILLISECOND);
     let words = Words::for_algorithm("raft");
     let layout =
         TimelineLayout { width: 400.0, height: 24.0, slim: true, ..new_layout(&player, 0, 1_200 * MILLISECOND) };
     let display_list = draw_overview(&new_scene(&player, &words, &layout));
-    let kernel = player.sim().kernel();
-    let leaders = kernel.role_states.iter().filter(|role_state| role_state.role == Role::Leader);
+    let leaders = player.sim().facts().open_tenures();
     // The y coordinate of the term's last bar, parsed from path data such as `M 12 8.4h ..`.
     let top = |term: Option<u64>| {
         let bars = display_list.shapes.iter().find_map(|shape| match shape {
@@ -124,7 +123,7 @@ fn leaders_without_terms_have_the_same_color_as_on_the_stage() {
         let (mut player, mut colors) = (new_player(new_scenario(protocol, 5)), Vec::new());
         for _ in 0..3 {
             player.advance(5 * SECOND);
-            let leader = player.sim().kernel().resolve(Target::Leader).expect("a leader");
+            let leader = player.sim().leader().expect("a leader");
             let picture = Picture::new(StageState::from_sim(player.sim()), &StageOptions::sized(760.0, 570.0));
             let body = &picture.nodes[usize::from(leader.number()) - 1].body;
             let [Mark::Colored(Some(tenure), _)] = body[..] else { panic!("{protocol}: {leader} has no color") };
@@ -146,11 +145,11 @@ fn leaders_without_terms_have_the_same_color_as_on_the_stage() {
 fn every_message_has_a_segment() {
     let mut player = new_player(new_scenario("raft", 5));
     player.advance(2 * SECOND);
-    let kernel = player.sim().kernel();
-    let sent: u64 = kernel.counts_by_kind.iter().map(|counts| counts.sent).sum();
+    let sim = player.sim();
+    let sent = sim.total_message_counts().sent;
     let list = player.timeline().messages.list();
     assert_eq!(list.len() as u64, sent);
-    let delivered: u64 = kernel.counts_by_kind.iter().map(|counts| counts.delivered).sum();
+    let delivered = sim.total_message_counts().delivered;
     assert_eq!(list.iter().filter(|segment| segment.state == DeliveryState::Delivered).count() as u64, delivered);
     for segment in list.iter().filter(|segment| segment.state == DeliveryState::InFlight) {
         assert!(segment.end_at > player.now(), "an in-flight message arrives in the future");
@@ -162,13 +161,12 @@ fn every_message_has_a_segment() {
 fn index_records_delayed_duplicated_and_lost_messages() {
     let mut player = new_player(new_scenario("raft", 5));
     player.advance(600 * MILLISECOND);
-    while player.sim().kernel().flights.iter().all(|flight| flight.state != conclave_engine::sim::FlightState::InFlight)
-    {
+    while player.sim().messages_in_flight().next().is_none() {
         player.step();
     }
     let any = MessageSelector::Matching { kind: None, from: None, to: None };
     player.apply_action(Fault::Delay(any, 500 * MILLISECOND));
-    let due: Vec<Micros> = player.sim().kernel().flights.iter().map(|flight| flight.arrives_at).collect();
+    let due: Vec<Micros> = player.sim().messages_in_flight().map(|flight| flight.arrives_at).collect();
     let list = player.timeline().messages.list();
     let in_flight: Vec<Micros> =
         list.iter().filter(|segment| segment.state == DeliveryState::InFlight).map(|segment| segment.end_at).collect();
@@ -197,7 +195,7 @@ fn concurrent_leaders_are_highlighted() {
     player.advance(600 * MILLISECOND);
     player.apply_action(Fault::Isolate(Target::Leader));
     player.advance(2 * SECOND);
-    let measured = player.sim().kernel().metrics.multi_leader;
+    let measured = player.sim().facts().time_with_rival_claims();
     let now = player.now();
     let spans: Vec<_> = player.timeline().lanes.multi_leader_intervals().collect();
     let drawn: Micros = spans.iter().map(|&(from, until)| until.unwrap_or(now) - from).sum();
@@ -282,7 +280,7 @@ fn hit_test_finds_messages_and_markers() {
         .find(|segment| segment.state == DeliveryState::Delivered)
         .expect("a delivered message");
     let layout = new_layout(&player, segment.sent_at - 20 * MILLISECOND, 100 * MILLISECOND);
-    let topology = player.sim().kernel().topology;
+    let topology = player.sim().topology();
     let rows = [segment.from, segment.to].map(|slot| layout.y(layout.row(topology, slot).expect("a lane")));
     let middle = ((segment.sent_at + segment.end_at) / 2) as f64;
     let message_hit = hit_test(&new_scene(&player, &words, &layout), (layout.x(middle), (rows[0] + rows[1]) / 2.0))
@@ -324,7 +322,7 @@ fn service_and_store_each_have_one_lane() {
 fn labels_of_thin_lanes_do_not_overlap_and_include_the_leader() {
     let mut player = new_player(new_scenario("raft", 25));
     player.advance(600 * MILLISECOND);
-    let leader = player.sim().kernel().resolve(Target::Leader).expect("a leader").to_string();
+    let leader = player.sim().leader().expect("a leader").to_string();
     let (words, layout) = (Words::for_algorithm("raft"), new_layout(&player, 0, SECOND));
     let display_list = draw_timeline(&new_scene(&player, &words, &layout), true);
     let labels = display_list.shapes.iter().filter_map(|shape| match shape {
@@ -361,8 +359,8 @@ fn every_protocol_draws_valid_paths() {
                 }
             }
         }
-        assert!(player.sim().kernel().topology.nodes().any(|node| {
-            let slot = player.sim().kernel().topology.slot(node);
+        assert!(player.sim().topology().nodes().any(|node| {
+            let slot = player.sim().topology().slot(node);
             player.timeline().lanes.spans(slot).iter().any(|span| span.role == Role::Leader)
         }));
     }

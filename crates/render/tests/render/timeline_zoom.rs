@@ -3,7 +3,7 @@
 use crate::timeline::{new_layout, new_player, new_scenario, new_scene};
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{MilestoneFilter, MilestoneKind};
-use conclave_engine::sim::{Fault, MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Status, Target};
+use conclave_engine::sim::{Fault, MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Target};
 use conclave_render::timeline::AutoZoom;
 use conclave_text::Words;
 
@@ -47,9 +47,9 @@ fn auto_zoom_shows_the_last_two_elections_or_600_ms() {
 }
 
 fn crashed_node(player: &Player) -> ProcessId {
-    let kernel = player.sim().kernel();
-    let is_down = |process: &ProcessId| kernel.statuses[kernel.topology.slot(*process)] == Status::Down;
-    kernel.topology.nodes().find(is_down).expect("a node is down")
+    let sim = player.sim();
+    let is_down = |process: &ProcessId| sim.node(*process).is_down();
+    sim.topology().nodes().find(is_down).expect("a node is down")
 }
 
 #[test]

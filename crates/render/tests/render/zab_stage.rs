@@ -12,7 +12,7 @@ fn watch_failover(nodes: u8, mut check: impl FnMut(&dyn Simulation)) {
     let mut sim = scenario.open().expect("a valid scenario");
     sim.run_until(2 * SECOND);
     sim.inject(Initiator::User, &Fault::Crash(Target::Leader));
-    while sim.kernel().resolve(Target::Leader).is_none() {
+    while sim.leader().is_none() {
         check(sim.as_ref());
         sim.step();
     }
@@ -57,7 +57,7 @@ fn votes_in_flight_name_their_candidate() {
         let mut named = 0;
         watch_failover(nodes, |sim| {
             let (picture, kinds, mut in_flight) = (picture(sim), sim.message_kinds(), Vec::new());
-            collect_visible_messages(sim.kernel(), sim.now(), &mut in_flight);
+            collect_visible_messages(sim, sim.now(), &mut in_flight);
             for vote in in_flight.iter().filter(|message| kinds[usize::from(message.kind)].id == "looking_vote") {
                 // Above seven nodes, a busy election shows only one candidate's messages.
                 let sprite = picture.sprite(vote);

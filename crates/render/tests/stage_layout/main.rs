@@ -48,7 +48,7 @@ struct Sweep {
 impl Sweep {
     fn check(&mut self, run: &str, sim: &dyn Simulation, sizes: &[(f64, f64)], options: &StageOptions) {
         let (state, mut messages) = (StageState::from_sim(sim), Vec::new());
-        collect_visible_messages(sim.kernel(), sim.now(), &mut messages);
+        collect_visible_messages(sim, sim.now(), &mut messages);
         for &(width, height) in sizes {
             let picture =
                 Picture::new(state.clone(), &StageOptions { width, height, boxes: Boxes::ALL, ..options.clone() });
@@ -64,18 +64,13 @@ impl Sweep {
         let mut sim = recording.scenario.open().expect("a valid scenario");
         let (options, mut seen) = (options_for(recording), BTreeSet::new());
         headless::run(sim.as_mut(), &mut Scheduler::new(recording), &recording.actions, 30 * SECOND, |sim| {
-            let kernel = sim.kernel();
-            let roles: Vec<_> = kernel
-                .role_states
-                .iter()
-                .zip(&kernel.statuses)
-                .map(|(state, &status)| (state.role, status as u8))
-                .collect();
-            let stats = kernel.store.stats;
-            if seen.insert((roles, kernel.network.cut_count, stats.rejected > 0, stats.corrupted > 0)) {
+            let processes = sim.topology().all().map(|process| sim.node(process));
+            let roles: Vec<_> = processes.map(|process| (process.role(), process.status() as u8)).collect();
+            let stats = sim.store().stats;
+            if seen.insert((roles, sim.network().cut_count, stats.rejected > 0, stats.corrupted > 0)) {
                 self.check(run, sim, &SIZES, &options);
             }
-            seen.len() < MAX_MOMENTS && kernel.steps < 4_000
+            seen.len() < MAX_MOMENTS && sim.step_count() < 4_000
         });
     }
 
@@ -199,7 +194,7 @@ impl Random {
     }
 
     fn fault(&mut self, sim: &dyn Simulation) -> Fault {
-        let topology = sim.kernel().topology;
+        let topology = sim.topology();
         let [one, other] = [(); 2].map(|()| Target::Process(topology.process_at(self.below(topology.process_count()))));
         match self.below(12) {
             0 => Fault::Crash(Target::Leader),

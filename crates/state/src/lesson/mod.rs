@@ -12,6 +12,7 @@ use conclave_engine::scenarios::ScenarioError;
 use conclave_learn::lesson::StepNumbers;
 use conclave_learn::lesson::walkthrough::{Step, Stop, Walkthrough, WalkthroughError};
 use conclave_learn::scenes::Scene;
+use conclave_render::story::default_speed;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 
@@ -265,7 +266,7 @@ impl LessonState {
     /// Gives the user the controls and restores the default speed, which guided playback may have changed.
     fn enter_free_play(&mut self, run: &mut OpenRun) {
         self.lead_in_ms = None;
-        run.set_speed(run.setup().default_speed());
+        run.set_speed(default_speed(run.setup()));
         self.mode = LessonMode::Free;
     }
 

@@ -25,7 +25,7 @@ impl OpenRun {
         let (mut applied, mut rejection) = (Vec::new(), None);
         self.rewind_announcements();
         for fault in faults {
-            let target = fault.target().and_then(|target| self.sim().kernel().resolve(target)).map(Target::Process);
+            let target = fault.target().and_then(|target| self.sim().resolve(target)).map(Target::Process);
             let description = describe_fault(&words, self.sim(), &fault, target);
             rejection = self.player.apply_action(fault).rejection;
             applied.extend(rejection.is_none().then_some(description));

@@ -27,10 +27,12 @@ impl OpenRun {
 
     /// The recording after applying `faults` now, which discards any later actions.
     fn continued_with(&self, faults: &[Fault]) -> Recording {
-        let (mut recording, kernel) = (self.recording().clone(), self.sim().kernel());
-        let played = kernel.history.actions.iter().filter(|action| action.initiator == Initiator::User).count();
+        let mut recording = self.recording().clone();
+        let sim = self.sim();
+        let played = sim.history().actions.iter().filter(|action| action.initiator == Initiator::User).count();
         recording.actions.truncate(played);
-        let (at, after_steps) = (kernel.now, kernel.steps_this_instant);
+        let at = sim.now();
+        let after_steps = sim.steps_this_instant();
         recording.actions.extend(faults.iter().map(|fault| UserAction { at, after_steps, fault: fault.clone() }));
         recording
     }

@@ -74,7 +74,7 @@ impl OpenRun {
 
     /// A link's selection, if its processes exist in this cluster and, for a pair, are distinct.
     fn find_selection(&self, shared: SharedSelection) -> Option<Selection> {
-        let has = |process| self.sim().kernel().topology.contains(process);
+        let has = |process| self.sim().topology().contains(process);
         match shared {
             SharedSelection::Process(process) if has(process) => Some(Selection::Process(process)),
             SharedSelection::Link(a, b) if a < b && has(a) && has(b) => Some(Selection::Link(a, b)),

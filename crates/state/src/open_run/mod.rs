@@ -35,7 +35,7 @@ use crate::selection::Selection;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{MilestoneFilter, Recording, SeekTarget};
 use conclave_engine::scenarios::{Caption, Figure};
-use conclave_engine::sim::{Changes, EventId, Micros, ProcessId, Simulation, Target};
+use conclave_engine::sim::{Changes, EventId, Micros, ProcessId, Simulation};
 use conclave_formats::{FIGURE_8_OUTCOMES, Setup};
 use conclave_render::story::{Hold, default_speed};
 use conclave_text::headline::Headline;
@@ -145,7 +145,7 @@ impl OpenRun {
 
     /// The leader with the highest term, if any.
     pub fn leader(&self) -> Option<ProcessId> {
-        self.sim().kernel().resolve(Target::Leader)
+        self.sim().leader()
     }
 
     /// The target of the action buttons: the selected process, or else the leader.

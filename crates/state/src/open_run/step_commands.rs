@@ -25,13 +25,7 @@ impl OpenRun {
     pub fn deliver_all(&mut self, messages: &[MessageId]) {
         let first = self.player.played_actions();
         for &id in messages {
-            if self
-                .sim()
-                .kernel()
-                .flights
-                .iter()
-                .any(|it| it.message.id() == id && self.sim().kernel().can_arrive_next(it))
-            {
+            if self.sim().messages_in_flight().any(|it| it.message.id() == id && self.sim().can_arrive_next(it)) {
                 self.take_step(Fault::Deliver(MessageSelector::One(id)));
             }
         }
@@ -40,12 +34,12 @@ impl OpenRun {
 
     /// Lets time pass until something happens that isn't routine.
     pub fn wait_for_event(&mut self) {
-        let (start, last_step) = (self.now(), self.sim().kernel().steps + MAX_WAIT_STEPS);
+        let start = self.now();
+        let last_step = self.sim().step_count() + MAX_WAIT_STEPS;
         let mut has_happened = false;
         let mut should_continue = |sim: &dyn Simulation| {
-            let mut events = sim.history().events().rev().take_while(|event| event.id >= sim.kernel().step_event());
-            has_happened = events.any(|event| has_visible_effect(sim, event));
-            !has_happened && sim.kernel().steps < last_step
+            has_happened = sim.last_step_events().any(|event| has_visible_effect(sim, event));
+            !has_happened && sim.step_count() < last_step
         };
         let end = self.player.try_action(&Fault::Hold(MAX_WAIT), MAX_WAIT, &mut should_continue).now();
         if has_happened {

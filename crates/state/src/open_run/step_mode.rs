@@ -1,7 +1,7 @@
 //! Step by step: time stands still, and each action is one step. `step_commands` has what only the step list needs.
 
 use super::OpenRun;
-use conclave_engine::sim::{EventId, Fault, MILLISECOND, Micros, Target};
+use conclave_engine::sim::{EventId, Fault, MILLISECOND, Micros, Node, Target};
 
 /// The real time for which playback shows each step.
 const STEP_DURATION: Micros = 1_400 * MILLISECOND;
@@ -59,12 +59,10 @@ impl OpenRun {
     pub(super) fn complete_step(&mut self, first: EventId) {
         self.player.finish_step();
         for _ in 0..MAX_FLUSHES {
-            let kernel = self.sim().kernel();
-            let events = kernel.history.events().rev().take_while(|event| event.id >= first && event.at == kernel.now);
-            let is_writing = |slot: usize| {
-                kernel.is_working(slot) && kernel.runtimes.get(slot).is_some_and(|it| it.disk_free_at > kernel.now)
-            };
-            let writer = events.map(|event| event.process).find(|&process| is_writing(kernel.topology.slot(process)));
+            let sim = self.sim();
+            let events = sim.history().events().rev().take_while(|event| event.id >= first && event.at == sim.now());
+            let is_writing = |node: &Node| node.is_working() && node.disk().busy_until > sim.now();
+            let writer = events.map(|event| sim.node(event.process)).find(is_writing).map(Node::id);
             let Some(writer) = writer else { return };
             self.player.apply_action(Fault::Flush(Target::Process(writer)));
             self.player.finish_step();

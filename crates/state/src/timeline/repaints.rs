@@ -24,7 +24,7 @@ struct PaintKey {
 impl PaintKey {
     fn new(scene: &TimelineScene<'_>, revision: u32) -> PaintKey {
         let half_pixel = (scene.layout.micros_per_px() / 2.0).max(1.0);
-        let slot_count = scene.sim.kernel().topology.slot_count();
+        let slot_count = scene.sim.topology().slot_count();
         PaintKey {
             from: (scene.layout.window.from / half_pixel) as i64,
             now: (scene.now as f64 / half_pixel) as i64,

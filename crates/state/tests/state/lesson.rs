@@ -5,6 +5,7 @@ use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::SECOND;
 use conclave_learn::lesson::parse_lesson;
 use conclave_learn::scenes::{Scene, Scenes};
+use conclave_render::story::default_speed;
 use conclave_state::lesson::{LessonMode, LessonState};
 use conclave_state::open_run::OpenRun;
 
@@ -149,7 +150,7 @@ fn changing_the_run_starts_free_play_and_leaving_it_restores_the_step() {
         lesson.follow_playback(&mut run);
         lesson.follow_actions(&mut run);
         assert_eq!((lesson.mode(), lesson.directing_step()), (LessonMode::Free, None));
-        assert_eq!(run.speed(), run.setup().default_speed());
+        assert_eq!(run.speed(), default_speed(run.setup()));
         lesson.toggle_free_play(&mut run);
         assert_held_at(&lesson, &run, ELECTION_STEP);
         assert_eq!(run.action_count(), 0);

@@ -3,7 +3,7 @@
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Question, Scenario};
 use conclave_engine::sim::facts::StepDownCause;
-use conclave_engine::sim::{Fault, FencingMode, Job, Micros, NodeSet, Simulation, WriteOutcome};
+use conclave_engine::sim::{Fault, Micros, NodeSet, Simulation, WriteOutcome};
 
 /// Whose consent a node needs to become the leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -16,7 +16,7 @@ pub enum Elector {
 
 impl Elector {
     pub fn of(sim: &dyn Simulation) -> Elector {
-        match sim.kernel().topology.servers {
+        match sim.topology().servers {
             0 if sim.has_node_quorums() => Elector::Majority,
             0 => Elector::Neighbors,
             _ => Elector::Service,
@@ -74,34 +74,34 @@ pub struct ComparisonStats {
 impl ComparisonStats {
     /// Measures `sim`, a run of `scenario`, which may belong to a `question`.
     pub fn new(sim: &dyn Simulation, scenario: &Scenario, question: Option<Question>) -> ComparisonStats {
-        let (kernel, facts, store) = (sim.kernel(), sim.facts(), &sim.kernel().store);
+        let facts = sim.facts();
+        let store = sim.store();
         let start = question.map_or(0, |_| Question::START + 1);
         let mut faults = sim.history().actions.iter().filter(|action| !action.fault.is_client_request());
-        let fault = faults.find(|action| action.at >= start).map_or(kernel.now, |action| action.at);
-        let tenures = &kernel.metrics.tenures;
+        let fault = faults.find(|action| action.at >= start).map_or(sim.now(), |action| action.at);
+        let tenures = facts.tenures();
         let (before, after) = tenures.split_at(tenures.partition_point(|tenure| tenure.from <= fault));
         let successor = after.iter().find(|next| before.last().is_none_or(|last| last.process != next.process));
         let old_leader = before.last().map(|tenure| tenure.process);
-        let step_down = facts.step_downs.iter().find(|one| one.at >= fault && Some(one.node) == old_leader);
-        let elections = facts.elections.all().filter(|election| election.from >= fault);
+        let step_down = facts.step_downs().iter().find(|one| one.at >= fault && Some(one.node) == old_leader);
+        let elections = facts.elections().all().filter(|election| election.from >= fault);
         let rejections = store.ledger.iter().filter(|write| write.outcome == WriteOutcome::Rejected);
-        let has_tokens = kernel.has_fencing_tokens || store.config.grants_tokens;
         ComparisonStats {
             algorithm: scenario.algorithm,
             elector: Elector::of(sim),
             timeout: scenario.detection_timeout(),
-            now: kernel.now,
-            leaders: kernel.leaders(),
+            now: sim.now(),
+            leaders: facts.acting_leaders(),
             failover: successor.map(|tenure| tenure.from - fault),
-            unavailable: facts.availability.outages.total_between(fault, kernel.now),
-            two_leaders: facts.availability.overlaps.total_between(fault, kernel.now),
+            unavailable: facts.outage_periods().total_between(fault, sim.now()),
+            two_leaders: facts.overlaps().total_between(fault, sim.now()),
             step_down_trigger: step_down.map(|one| StepDownTrigger::of(one.cause)),
             has_pause: sim.history().actions.iter().any(|action| matches!(action.fault, Fault::Pause(_))),
             election_messages: elections.flat_map(|election| &election.messages).map(|&(_, count)| count).sum(),
             seats_sold_twice: store.stats.lost_updates,
             rejected: store.stats.rejected,
             fenced_nodes: rejections.map(|write| write.writer).collect(),
-            is_fenced: has_tokens && store.config.fencing != FencingMode::Off && kernel.workload.job != Job::None,
+            is_fenced: sim.is_store_fenced() && sim.has_workload(),
             store_issues_tokens: store.config.grants_tokens,
         }
     }

@@ -8,14 +8,14 @@ use crate::narrators::Narrator;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::{FlightState, ProcessId, QuorumKind, Status, VoterStatus};
+use conclave_engine::sim::{ProcessId, QuorumKind, Status, VoterStatus};
 
 impl ClusterView<'_> {
     pub(super) fn election(&self) -> Option<Headline> {
         let mut candidates = self.live_nodes_with_role(Role::Candidate);
         candidates.retain(|&node| !is_isolated_candidate(self.sim, node) && !self.is_ignored_candidate(node));
         let newest_term = candidates.iter().map(|&node| self.term(node)).max()?;
-        let leader = self.live_nodes_with_role(Role::Leader).first().map(|&leader| self.term(leader));
+        let leader = self.sim.facts().claimed_leaders().nodes().next().map(|leader| self.term(leader));
         let has_newer_leader = leader.is_some_and(|leader| leader >= newest_term);
         let all_paused = candidates.iter().all(|&node| self.status(node) == Status::Paused);
         if has_newer_leader || all_paused {
@@ -31,15 +31,11 @@ impl ClusterView<'_> {
     /// Whether a candidate that can't hear the leader is campaigning without effect: the leader still has its quorum,
     /// although the candidate's requests for this term or an earlier one have arrived.
     fn is_ignored_candidate(&self, candidate: ProcessId) -> bool {
-        let kernel = self.sim.kernel();
-        let Some(&leader) = self.live_nodes_with_role(Role::Leader).first() else { return false };
+        let Some(leader) = self.sim.facts().claimed_leaders().nodes().next() else { return false };
         let (Some(leader_term), Some(term)) = (self.term(leader), self.term(candidate)) else { return false };
-        let is_sending = kernel
-            .flights
-            .iter()
-            .any(|flight| flight.state == FlightState::InFlight && flight.message.from == candidate);
-        kernel.metrics.has_quorum_leader()
-            && kernel.network.is_cut(leader, candidate)
+        let is_sending = self.sim.messages_in_flight().any(|flight| flight.message.from == candidate);
+        self.sim.facts().has_followed_leader()
+            && self.sim.network().is_cut(leader, candidate)
             && (term.number > leader_term.number + 1 || !is_sending)
     }
 
@@ -85,7 +81,7 @@ impl ClusterView<'_> {
             VoterStatus::Rejected => false,
             VoterStatus::Pending => {
                 let cast = self.inspection(voter).vote.filter(|cast| cast.binding && cast.term >= term);
-                let network = &self.sim.kernel().network;
+                let network = self.sim.network();
                 let is_willing = match cast {
                     Some(cast) => cast.candidate == candidate && cast.term == term,
                     None => !network.is_cut(candidate, voter),
@@ -109,9 +105,7 @@ impl ClusterView<'_> {
                 t!("headline-asking", node = front_runner, unit = self.words.name("bench", tally.kind.id()))
             }
             // A Zab candidate gets a new epoch only after it is elected.
-            _ if self.sim.kernel().metrics.tenures.iter().any(|tenure| tenure.term == term) => {
-                t!("headline-election").into()
-            }
+            _ if self.sim.facts().tenures().iter().any(|tenure| tenure.term == term) => t!("headline-election").into(),
             _ => t!("headline-election-in-term", in_term = self.in_term(term)),
         };
         let how_it_works = self.words.find("headline.during").unwrap_or_default();
@@ -150,8 +144,8 @@ impl ClusterView<'_> {
     /// The nodes whose votes are on their way to the candidate `to`. The stage already shows that they have voted.
     fn grants_in_flight(&self, to: ProcessId) -> Vec<ProcessId> {
         let is_sending = |&voter: &ProcessId| {
-            self.sim.kernel().flights.iter().any(|flight| {
-                let is_grant = flight.state == FlightState::InFlight && flight.shape == Shape::Grant;
+            self.sim.messages_in_flight().any(|flight| {
+                let is_grant = flight.shape == Shape::Grant;
                 is_grant && (flight.message.from, flight.message.to) == (voter, to)
             })
         };

@@ -31,9 +31,9 @@ impl ClusterView<'_> {
     }
 
     pub(super) fn no_leader(&self) -> Headline {
-        let followed = self.sim.kernel().resolve(Target::MostFollowed);
+        let followed = self.sim.resolve(Target::MostFollowed);
         // Followers wait for a crashed leader only if no other leader has replaced it since.
-        let last = self.sim.kernel().metrics.tenures.last().map(|tenure| tenure.process);
+        let last = self.sim.facts().last_elected();
         if let Some(crashed) = followed.filter(|&crashed| self.status(crashed) == Status::Down && last == Some(crashed))
         {
             let has_noticed = |&node: &ProcessId| {
@@ -45,7 +45,7 @@ impl ClusterView<'_> {
             });
             return normal_headline(&t!("headline-leader-crashed", leader = crashed), details.trim_end());
         }
-        let had_leader = !self.sim.kernel().metrics.tenures.is_empty();
+        let had_leader = self.sim.facts().has_had_leader();
         let title = match had_leader {
             true => t!("headline-no-leader").into(),
             false => t!("headline-no-leader-yet", count = spell_count(self.nodes.len())),
@@ -61,7 +61,7 @@ impl ClusterView<'_> {
 
     /// Describes the next timeout among the running nodes, or why no timeout can help. Empty if no timer is pending.
     pub(super) fn next_timeout(&self) -> String {
-        let servers = self.sim.kernel().topology.servers;
+        let servers = self.sim.topology().servers;
         let stopped: Vec<ProcessId> =
             (1..=servers).map(ProcessId::Server).filter(|&server| self.status(server) != Status::Up).collect();
         if servers > 0 && 2 * stopped.len() >= servers.into() {
@@ -90,7 +90,7 @@ pub(crate) fn describe_next_timeout(words: &Words, sim: &dyn Simulation, node: P
     if sim.now() < words.last_scripted_timeout {
         return t!("headline-scripted-timeout").into();
     }
-    let id = if sim.kernel().metrics.tenures.is_empty() { "waits" } else { "runs" };
+    let id = if !sim.facts().has_had_leader() { "waits" } else { "runs" };
     words.sentence("headline", id, |key| match key {
         "node" => Some(node.to_string()),
         "span" => Some(format_duration(remaining)),

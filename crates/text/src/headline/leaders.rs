@@ -1,17 +1,17 @@
 //! Headlines for one leader and its followers, or for several leaders.
 
 use super::{ClusterView, Headline, Severity};
-use crate::connectivity::{count_connected, has_quorum, is_isolated_candidate};
+use crate::connectivity::{count_connected, is_isolated_candidate};
 use crate::formatting::{append_sentence, format_nodes, spell_count};
 use crate::headline_text::normal_headline;
 use crate::narrators::{Narrator, win_reason};
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{ProcessId, QuorumKind, Status, Target};
+use conclave_engine::sim::{ProcessId, QuorumKind, Status};
 
 impl ClusterView<'_> {
     pub(super) fn multiple_leaders(&self) -> Option<Headline> {
-        let leaders: Vec<ProcessId> = self.sim.kernel().leaders().nodes().collect();
+        let leaders: Vec<ProcessId> = self.sim.facts().acting_leaders().nodes().collect();
         if leaders.len() < 2 {
             return None;
         }
@@ -34,21 +34,21 @@ impl ClusterView<'_> {
             _ => String::new(),
         };
         if !self.sim.requires_majority() {
-            let kernel = self.sim.kernel();
-            match leaders.iter().find(|&&node| two && !kernel.is_working(kernel.topology.slot(node))) {
+            match leaders.iter().find(|&&node| two && !self.sim.node(node).is_working()) {
                 Some(node) => append_sentence(&mut text, &t!("headline-rival-paused", node)),
                 None => append_sentence(&mut text, t!("headline-no-quorum-required")),
             }
             return text;
         }
-        let with_quorum: Vec<ProcessId> = leaders.iter().copied().filter(|&node| has_quorum(self.sim, node)).collect();
+        let with_quorum: Vec<ProcessId> =
+            leaders.iter().copied().filter(|&node| self.sim.node(node).reaches_quorum()).collect();
         let quorum_note = match with_quorum.as_slice() {
             [] if two => t!("headline-neither-has-quorum").into(),
             [] => t!("headline-none-has-quorum").into(),
             [one] => t!("headline-only-one-has-quorum", node = one),
             _ => {
                 // Several leaders can reach a quorum, but the highest term wins as soon as its messages arrive.
-                let newest = self.sim.kernel().resolve(Target::Leader).filter(|_| text.is_empty());
+                let newest = self.sim.leader().filter(|_| text.is_empty());
                 newest.map_or_else(String::new, |node| t!("headline-highest-term-wins", node, term_word))
             }
         };
@@ -57,7 +57,7 @@ impl ClusterView<'_> {
     }
 
     pub(super) fn single_leader(&self) -> Option<Headline> {
-        let leader = self.sim.kernel().leaders().nodes().next()?;
+        let leader = self.sim.facts().acting_leaders().nodes().next()?;
         let role_state = self.inspection(leader).role_state;
         let default_title = self.words.describe_leader(leader, role_state.term);
         if self.status(leader) == Status::Paused {
@@ -100,7 +100,7 @@ impl ClusterView<'_> {
         };
         for node in self.live_nodes_with_role(Role::Candidate).into_iter().filter(is_in_pre_vote) {
             let refusals = self.describe_refusals(node);
-            let is_ignored = refusals.is_empty() && has_quorum(self.sim, node);
+            let is_ignored = refusals.is_empty() && self.sim.node(node).reaches_quorum();
             append_sentence(&mut details, &if is_ignored { t!("headline-pre-vote-pending", node) } else { refusals });
         }
         // An isolated candidate with a higher term will depose the leader once it reconnects.
@@ -121,7 +121,7 @@ impl ClusterView<'_> {
         if !self.unreached_followers(leader).is_empty() {
             return String::new();
         }
-        let has_service = self.sim.kernel().topology.servers > 0;
+        let has_service = self.sim.has_service();
         // Learners get a note of their own.
         let own = self.sim.members_of(leader);
         let others =
@@ -152,12 +152,7 @@ impl ClusterView<'_> {
 
     /// Names those of the `pending` nodes that won't learn of `leader`, because all of its messages to them are dropped.
     fn describe_uninformed(&self, leader: ProcessId, mut pending: Vec<ProcessId>) -> String {
-        let kernel = self.sim.kernel();
-        let covers = |end: Option<Target>, node| end.is_none_or(|end| kernel.resolve(end) == Some(node));
-        pending.retain(|&node| {
-            let mut lasting = kernel.drop_filters.iter().filter(|filter| !filter.once && filter.kind.is_none());
-            lasting.any(|filter| covers(filter.from, leader) && covers(filter.to, node))
-        });
+        pending.retain(|&node| self.sim.filters_out(leader, node));
         match pending.len() {
             0 => String::new(),
             count => t!("headline-uninformed", nodes = format_nodes(&pending), count),

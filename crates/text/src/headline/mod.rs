@@ -16,7 +16,6 @@ pub(crate) use leaderless::describe_next_timeout;
 pub use regions::describe_region_failures;
 pub use violations::describe_violation;
 
-use crate::connectivity::has_quorum;
 use crate::formatting::append_sentence;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
@@ -59,11 +58,11 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
         append_sentence(&mut result.details, &notes::read_note(words, sim).unwrap_or_default());
     }
     append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
-    if result.severity < Severity::Corruption && sim.kernel().store.stats.corrupted > 0 {
+    if result.severity < Severity::Corruption && sim.store().stats.corrupted > 0 {
         append_sentence(&mut result.details, &cluster.recent_damage().unwrap_or_default());
         append_sentence(&mut result.details, t!("headline-store-still-corrupted"));
     }
-    let lost = sim.kernel().clients.write_counts().lost;
+    let lost = sim.clients().write_counts().lost;
     if lost > 0 {
         append_sentence(&mut result.details, &t!("headline-acknowledged-writes-lost", count = lost));
     }
@@ -96,26 +95,26 @@ struct ClusterView<'a> {
 
 impl<'a> ClusterView<'a> {
     fn new(words: &'a Words, sim: &'a dyn Simulation) -> ClusterView<'a> {
-        let nodes: Vec<ProcessId> = sim.kernel().topology.nodes().collect();
+        let nodes: Vec<ProcessId> = sim.topology().nodes().collect();
         let inspections = nodes.iter().map(|&node| sim.inspect(node)).collect();
         ClusterView { words, sim, nodes, inspections, lists_stopped_services: true }
     }
 
     fn status(&self, process: ProcessId) -> Status {
-        self.sim.kernel().statuses[self.sim.kernel().topology.slot(process)]
+        self.sim.node(process).status()
     }
 
     fn inspection(&self, node: ProcessId) -> &Inspection {
-        &self.inspections[self.sim.kernel().topology.slot(node)]
+        &self.inspections[self.sim.topology().slot(node)]
     }
 
     /// The size of a majority of the voters.
     fn quorum(&self) -> usize {
-        self.sim.kernel().members.quorum()
+        self.sim.members().quorum()
     }
 
     fn voter_count(&self) -> usize {
-        self.sim.kernel().members.voters.len()
+        self.sim.members().voters.len()
     }
 
     /// The headline's word for `count` voters: "nodes" if every node votes, otherwise "voters".
@@ -130,16 +129,16 @@ impl<'a> ClusterView<'a> {
     }
 
     fn is_running_voter(&self, node: ProcessId) -> bool {
-        self.status(node) == Status::Up && self.sim.kernel().members.may_vote(node)
+        self.status(node) == Status::Up && self.sim.members().may_vote(node)
     }
 
     /// With voting weights, a minority of the nodes can be enough.
     fn reaches_quorum(&self, node: ProcessId) -> bool {
-        self.sim.members_of(node).may_vote(node) && has_quorum(self.sim, node)
+        self.sim.members_of(node).may_vote(node) && self.sim.node(node).reaches_quorum()
     }
 
     fn running_voters(&self) -> usize {
-        let voters = self.sim.kernel().members.voters;
+        let voters = self.sim.members().voters;
         self.nodes.iter().filter(|&&node| self.status(node) == Status::Up && voters.contains(node)).count()
     }
 

@@ -31,15 +31,14 @@ pub fn joint_tally(inspection: &Inspection) -> Option<String> {
 
 /// Describes the rules that are or were disabled. Empty if none ever was.
 pub(crate) fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
-    let kernel = sim.kernel();
-    if kernel.disabled_rules == 0 {
+    if sim.disabled_rules() == 0 {
         return String::new();
     }
     let disabled_on = |node: ProcessId| match sim.setting(node, DISABLED_RULES_KEY) {
         Value::Count(bits) => bits,
         _ => 0,
     };
-    let disabled = kernel.topology.nodes().map(disabled_on).fold(0, |all, bits| all | bits);
+    let disabled = sim.topology().nodes().map(disabled_on).fold(0, |all, bits| all | bits);
     match disabled_rule_ids(sim.switches(), disabled).collect::<Vec<_>>().as_slice() {
         [] => t!("headline-rule-was-disabled").into(),
         [rule] => {
@@ -52,10 +51,9 @@ pub(crate) fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
 
 /// The headline's sentences on cluster membership and snapshot installation. Empty if there is nothing to report.
 pub(crate) fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) -> String {
-    let kernel = sim.kernel();
-    let members = kernel.members;
+    let members = sim.members();
     let mut text = String::new();
-    if kernel.leaders().nodes().any(|leader| sim.members_of(leader) != members) {
+    if sim.facts().acting_leaders().nodes().any(|leader| sim.members_of(leader) != members) {
         return text;
     }
     if !members.outgoing_voters.is_empty() {
@@ -70,15 +68,15 @@ pub(crate) fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) ->
             &t!("headline-non-voting", nodes = format_node_set(learners), count = learners.len()),
         );
     }
-    let non_members = NodeSet::up_to(kernel.topology.nodes) - members.all_nodes();
+    let non_members = NodeSet::up_to(sim.topology().nodes) - members.all_nodes();
     if !non_members.is_empty() {
         append_sentence(
             &mut text,
             &t!("headline-non-members", nodes = format_node_set(non_members), count = non_members.len()),
         );
     }
-    let is_loading = |node: &ProcessId| inspections[kernel.topology.slot(*node)].is_installing_snapshot;
-    let loading: Vec<ProcessId> = kernel.topology.nodes().filter(is_loading).collect();
+    let is_loading = |node: &ProcessId| inspections[sim.topology().slot(*node)].is_installing_snapshot;
+    let loading: Vec<ProcessId> = sim.topology().nodes().filter(is_loading).collect();
     if !loading.is_empty() {
         append_sentence(
             &mut text,
@@ -90,13 +88,13 @@ pub(crate) fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) ->
 
 /// Whether the run has client reads, and few enough requests for the headline to check them for staleness.
 fn has_checked_reads(sim: &dyn Simulation) -> bool {
-    let clients = &sim.kernel().clients;
+    let clients = sim.clients();
     clients.count() <= MAX_CHECKED_REQUESTS && clients.all().any(|(_, request)| request.is_read)
 }
 
 /// Describes the first stale read, or else the result of a recent read.
 pub fn read_note(words: &Words, sim: &dyn Simulation) -> Option<String> {
-    let clients = Some(&sim.kernel().clients).filter(|_| has_checked_reads(sim))?;
+    let clients = Some(sim.clients()).filter(|_| has_checked_reads(sim))?;
     if let Some(stale) = check_linearizability(clients).stale_reads.first() {
         return Some(describe_stale_read(clients, stale));
     }

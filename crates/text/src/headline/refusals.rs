@@ -19,7 +19,7 @@ impl ClusterView<'_> {
     /// Says that the candidate `node` can no longer win. `None` if it can, or if no voter has refused.
     pub(super) fn describe_defeat(&self, node: ProcessId) -> Option<String> {
         let (tally, candidacy) =
-            (self.inspection(node).quorum.as_ref()?, self.sim.facts().candidacies.latest_of(node)?);
+            (self.inspection(node).quorum.as_ref()?, self.sim.facts().candidacies().latest_of(node)?);
         let may_count = |&&(voter, vote): &&(ProcessId, VoterStatus)| {
             let is_open = self.status(voter) != Status::Down && !candidacy.refusers().contains(voter);
             vote == VoterStatus::Counted || candidacy.granted.contains(voter) || is_open
@@ -33,8 +33,8 @@ impl ClusterView<'_> {
 
     /// The headline after a refusal has made the latest candidate give up, until another election starts.
     pub(super) fn conceded_election(&self) -> Option<Headline> {
-        let candidacy = self.sim.facts().candidacies.recent().last()?;
-        let has_winner = self.sim.kernel().metrics.tenures.last().is_some_and(|tenure| tenure.from >= candidacy.from);
+        let candidacy = self.sim.facts().candidacies().recent().last()?;
+        let has_winner = self.sim.facts().tenures().last().is_some_and(|tenure| tenure.from >= candidacy.from);
         if candidacy.is_open || has_winner || self.status(candidacy.node) != Status::Up {
             return None;
         }
@@ -43,7 +43,7 @@ impl ClusterView<'_> {
 
     /// Names the voters that have refused the candidate `node`. Empty if there are none.
     pub(super) fn describe_refusals(&self, node: ProcessId) -> String {
-        self.sim.facts().candidacies.latest_of(node).and_then(name_refusers).unwrap_or_default()
+        self.sim.facts().candidacies().latest_of(node).and_then(name_refusers).unwrap_or_default()
     }
 }
 

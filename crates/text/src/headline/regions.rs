@@ -1,10 +1,9 @@
 //! Says which regions have failed, whether a quorum remains, and how long a write takes without them.
 
-use super::has_quorum;
 use crate::formatting::{append_sentence, format_list};
 use crate::{format_range, t};
 use conclave_engine::lab::commit_round_trip;
-use conclave_engine::sim::{NodeSet, Simulation, Target};
+use conclave_engine::sim::{NodeSet, Simulation};
 
 /// Names the regions that are down or cut off, and says whether a quorum remains. `None` if there is no such region.
 pub fn describe_region_failures(sim: &dyn Simulation) -> Option<String> {
@@ -13,24 +12,24 @@ pub fn describe_region_failures(sim: &dyn Simulation) -> Option<String> {
 
 /// `mentions_lost_quorum` is false if the surrounding text already says that there is no quorum.
 pub(crate) fn describe_failures(sim: &dyn Simulation, mentions_lost_quorum: bool) -> Option<String> {
-    let kernel = sim.kernel();
-    if kernel.labels.regions.is_empty() {
+    if sim.labels().regions.is_empty() {
         return None;
     }
-    let all = NodeSet::up_to(kernel.topology.nodes);
+    let all = NodeSet::up_to(sim.topology().nodes);
     // After a forced recovery, each side of a partition can have a quorum of its own.
     let centers = || {
-        all.nodes()
-            .filter(|&node| sim.has_node_quorums() && sim.members_of(node).may_vote(node) && has_quorum(sim, node))
+        all.nodes().filter(|&node| {
+            sim.has_node_quorums() && sim.members_of(node).may_vote(node) && sim.node(node).reaches_quorum()
+        })
     };
     let (mut down, mut cut_off) = (Vec::new(), Vec::new());
-    for region in kernel.labels.regions.iter().filter(|region| region.nodes != all) {
+    for region in sim.labels().regions.iter().filter(|region| region.nodes != all) {
         // Of two separated sites, the one with the quorum or with the service's majority carries on.
-        let carries_on = centers().any(|node| !(kernel.connected_nodes(node) & region.nodes).is_empty())
-            || kernel.is_region_with_service(region);
-        if kernel.is_region_down(region) {
+        let carries_on = centers().any(|node| !(sim.node(node).connected_nodes() & region.nodes).is_empty())
+            || sim.region(region).reaches_service;
+        if sim.region(region).is_down {
             down.push(region.name.clone());
-        } else if kernel.is_region_cut_off(region) && !carries_on {
+        } else if sim.region(region).is_cut_off && !carries_on {
             cut_off.push(region.name.clone());
         }
     }
@@ -42,15 +41,16 @@ pub(crate) fn describe_failures(sim: &dyn Simulation, mentions_lost_quorum: bool
         let sentence = t!("headline-regions-cut-off", regions = format_list(&cut_off), count = cut_off.len());
         append_sentence(&mut text, &sentence);
     }
-    if let Some(service) = kernel.service_quorum().filter(|service| !text.is_empty() || !service.has_majority()) {
+    if let Some(service) = sim.service_quorum().filter(|service| !text.is_empty() || !service.has_majority()) {
         let (count, total) = (service.available, service.total);
         append_sentence(&mut text, &t!("headline-service-majority", remains = service.has_majority(), count, total));
     }
     if text.is_empty() {
         return None;
     }
-    if let Some(node) = centers().min_by_key(|&node| sim.members_of(node) != kernel.members) {
-        let (quorum, voters) = (kernel.connected_nodes(node), sim.members_of(node).voters);
+    if let Some(node) = centers().min_by_key(|&node| sim.members_of(node) != sim.members()) {
+        let quorum = sim.node(node).connected_nodes();
+        let voters = sim.members_of(node).voters;
         append_sentence(
             &mut text,
             &t!("headline-quorum-remains", count = (quorum & voters).len(), total = voters.len()),
@@ -63,7 +63,7 @@ pub(crate) fn describe_failures(sim: &dyn Simulation, mentions_lost_quorum: bool
 
 /// The network time of a commit. Empty unless a leader can reach a quorum.
 pub(crate) fn describe_write_latency(sim: &dyn Simulation) -> String {
-    let trip = sim.kernel().resolve(Target::Leader).and_then(|leader| commit_round_trip(sim, leader));
+    let trip = sim.leader().and_then(|leader| commit_round_trip(sim, leader));
     trip.map(|trip| t!("headline-write-latency", time = format_range((trip.shortest, trip.longest))))
         .unwrap_or_default()
 }

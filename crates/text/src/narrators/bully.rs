@@ -13,7 +13,7 @@ pub fn narrator() -> Narrator {
 fn win_reason(win: &Win<'_>) -> String {
     let (node, (higher, all_down)) = (win.node, win.higher_nodes());
     if is_enabled(win.sim, node, "standby") {
-        let is_first = win.predecessor.is_none() && node.number() == 1 && win.sim.kernel().metrics.tenures.len() == 1;
+        let is_first = win.predecessor.is_none() && node.number() == 1 && win.sim.facts().tenures().len() == 1;
         return if is_first { t!("bully-won-listed-first", node) } else { t!("bully-won-silence", node) };
     }
     match (higher.len(), all_down) {

@@ -1,12 +1,10 @@
 //! Says why the Kafka controller appointed a broker, or why it can't appoint one.
 
-use super::state::{SERVICE, has_yet_to_lead, status};
+use super::state::{SERVICE, has_yet_to_lead};
 use super::{Narrator, Win};
 use crate::formatting::{append_sentence, format_list, format_node_set};
 use crate::t;
-use conclave_engine::sim::{
-    CoordinationState, Event, EventKind, NodeSet, Note, Simulation, Status, Value, field_by_id,
-};
+use conclave_engine::sim::{CoordinationState, Event, EventKind, NodeSet, Note, Simulation, Value, field_by_id};
 
 pub fn narrator() -> Narrator {
     Narrator { handover, ..Narrator::new(win_reason) }
@@ -46,7 +44,7 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
 
 /// Describes an appointment that has not reached the broker yet, or the brokers that an offline partition waits for.
 fn handover(sim: &dyn Simulation) -> Option<String> {
-    let state = sim.inspect(SERVICE).coordination.filter(|_| status(sim, SERVICE) == Status::Up)?;
+    let state = sim.inspect(SERVICE).coordination.filter(|_| sim.node(SERVICE).is_up())?;
     let CoordinationState::Partition { leader, epoch, in_sync, elr, last_leader, .. } = state else { return None };
     if let Some(node) = leader {
         return has_yet_to_lead(sim, node, epoch).then(|| t!("appointed-handover", node, epoch));
@@ -65,9 +63,9 @@ fn handover(sim: &dyn Simulation) -> Option<String> {
         }
     };
     let is_excluded = |&node: &_| {
-        status(sim, node) == Status::Up && !in_sync.contains(&node) && !elr.contains(&node) && last_leader != Some(node)
+        sim.node(node).is_up() && !in_sync.contains(&node) && !elr.contains(&node) && last_leader != Some(node)
     };
-    let excluded: NodeSet = sim.kernel().topology.nodes().filter(is_excluded).collect();
+    let excluded: NodeSet = sim.topology().nodes().filter(is_excluded).collect();
     if !excluded.is_empty() {
         append_sentence(
             &mut text,

@@ -1,13 +1,11 @@
 //! Describes an attempt to acquire the lease, and says why a candidate acquired it.
 
-use super::state::{SERVICE, has_yet_to_lead, status};
+use super::state::{SERVICE, has_yet_to_lead};
 use super::{Narrator, Win, patroni};
 use crate::formatting::append_sentence;
 use crate::headline_text::{Headline, normal_headline};
 use crate::{format_duration, t};
-use conclave_engine::sim::{
-    CoordinationState, EventKind, FlightState, Note, ProcessId, Reason, Simulation, Status, Target, Value, field_by_id,
-};
+use conclave_engine::sim::{CoordinationState, EventKind, Note, ProcessId, Reason, Simulation, Value, field_by_id};
 
 pub fn narrator() -> Narrator {
     let election = |sim: &dyn Simulation| jeopardy(sim).or_else(|| patroni::headline(sim));
@@ -16,9 +14,7 @@ pub fn narrator() -> Narrator {
 }
 
 fn jeopardy(sim: &dyn Simulation) -> Option<Headline> {
-    let kernel = sim.kernel();
-    let node =
-        kernel.resolve(Target::Leader).filter(|&node| kernel.runtimes[kernel.topology.slot(node)].suspends_work)?;
+    let node = sim.leader().filter(|&node| !sim.facts().acting_leaders().contains(node))?;
     let mut details = t!("lease-jeopardy-details", node);
     append_sentence(&mut details, &lock_delay(sim).unwrap_or_default());
     Some(normal_headline(&t!("lease-jeopardy-title", node), &details))
@@ -70,7 +66,7 @@ fn lock_delay(sim: &dyn Simulation) -> Option<String> {
 
 /// Describes a compare-and-set that would acquire the lease, from when it is sent until its reply arrives.
 fn handover(sim: &dyn Simulation) -> Option<String> {
-    if status(sim, SERVICE) != Status::Up {
+    if !sim.node(SERVICE).is_up() {
         return None;
     }
     let CoordinationState::Lease { holder, transitions, version } = sim.inspect(SERVICE).coordination? else {
@@ -85,15 +81,15 @@ fn handover(sim: &dyn Simulation) -> Option<String> {
     {
         return Some(text);
     }
-    let attempts = sim.kernel().flights.iter().filter_map(|flight| {
-        let message = (flight.state == FlightState::InFlight).then_some(flight.message)?;
+    let attempts = sim.messages_in_flight().filter_map(|flight| {
+        let message = flight.message;
         let is_write = sim.message_kinds().get(usize::from(message.kind))?.id == "put";
         let acquires = is_write && message.values[1..3] == [version + 1, transitions + 1];
-        (acquires && status(sim, message.from) == Status::Up).then_some((flight.sent_event, message.from))
+        (acquires && sim.node(message.from).is_up()).then_some((flight.sent_event, message.from))
     });
     let (_, node) = attempts.min()?;
     // With a rule disabled, a candidate may not have waited for the lease to expire.
-    Some(match holder.filter(|&previous| previous != node && sim.kernel().disabled_rules == 0) {
+    Some(match holder.filter(|&previous| previous != node && sim.disabled_rules() == 0) {
         Some(previous) => t!("lease-handover-expired", node, previous),
         None => t!("lease-handover-trying", node),
     })

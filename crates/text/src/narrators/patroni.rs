@@ -1,12 +1,12 @@
 //! Says why a Patroni replica was promoted or why none can be, and whether acknowledged writes were lost.
 
 use super::Win;
-use super::state::{SERVICE, has_yet_to_lead, status};
+use super::state::{SERVICE, has_yet_to_lead};
 use crate::formatting::{append_sentence, format_bytes, format_duration, format_nodes};
 use crate::headline_text::{Headline, normal_headline};
 use crate::t;
 use conclave_engine::sim::{
-    CoordinationState, DatabaseReplica, Exclusion, ProcessId, Promotion, Replication, Simulation, Status, Target,
+    CoordinationState, DatabaseReplica, Exclusion, ProcessId, Promotion, Replication, Simulation, Status,
 };
 
 /// A report lists this many of the latest promotions.
@@ -14,18 +14,17 @@ const REPORTED_PROMOTIONS: usize = 10;
 
 /// The headline while there is at most one primary. `None` before the first, or if the nodes aren't a database.
 pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
-    let kernel = sim.kernel();
-    let state = sim.replication().filter(|_| kernel.disabled_rules == 0)?;
-    let last = kernel.metrics.tenures.last()?.process;
-    if let Some(node) = kernel.resolve(Target::Leader) {
-        let mut details = match status(sim, node) {
-            Status::Paused if is_frozen(sim, node) => t!("lease-patroni-frozen", node),
+    let state = sim.replication().filter(|_| sim.disabled_rules() == 0)?;
+    let last = sim.facts().last_elected()?;
+    if let Some(node) = sim.leader() {
+        let mut details = match sim.node(node).status() {
+            Status::Paused if sim.node(node).is_agent_frozen() => t!("lease-patroni-frozen", node),
             Status::Paused => t!("lease-patroni-paused", node),
             _ if state.is_in_failsafe => t!("lease-patroni-failsafe", node),
-            _ if !reaches_service(sim, node) => t!("lease-patroni-cannot-renew", node),
+            _ if !sim.node(node).reaches_service() => t!("lease-patroni-cannot-renew", node),
             _ => String::new(),
         };
-        let has_retaken_key = match kernel.metrics.tenures[..] {
+        let has_retaken_key = match sim.facts().tenures()[..] {
             [.., old, new] => old.process == new.process && old.until != Some(new.from),
             _ => false,
         };
@@ -43,7 +42,7 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
     if let Some(obstacle) = describe_obstacle(sim, &state) {
         return Some(normal_headline(t!("lease-patroni-no-candidate"), &obstacle));
     }
-    let title = match status(sim, last) {
+    let title = match sim.node(last).status() {
         Status::Down => t!("lease-patroni-crashed", node = last),
         _ => t!("lease-patroni-no-primary").into(),
     };
@@ -68,7 +67,7 @@ pub(super) fn promotion_of(win: &Win<'_>) -> Option<Promotion> {
 pub(super) fn split_brain(sim: &dyn Simulation, leaders: &[ProcessId]) -> Option<String> {
     let promotions = sim.replication()?.promotions;
     let promotion = promotions.last()?;
-    let node = *leaders.iter().find(|&&node| is_frozen(sim, node))?;
+    let node = *leaders.iter().find(|&&node| sim.node(node).is_agent_frozen())?;
     let cause = match promotion.winner.is_synchronous {
         true => t!("lease-patroni-frozen-synchronous", node),
         false => t!("lease-patroni-frozen", node),
@@ -83,13 +82,13 @@ pub fn report_rows(sim: &dyn Simulation) -> Vec<(&'static str, String)> {
     let mut rows = Vec::from_iter((omitted > 0).then(|| ("Earlier promotions", omitted.to_string())));
     let row = |one: &Promotion| ("Promotion", format!("At {}: {}", format_duration(one.at), describe_promotion(one)));
     rows.extend(state.promotions[omitted..].iter().map(row));
-    if sim.kernel().resolve(Target::Leader).is_some() && state.is_synchronous {
+    if sim.leader().is_some() && state.is_synchronous {
         rows.push(("Replication", describe_replication(&state)));
     }
     rows.extend(
         state
             .primary
-            .filter(|&node| state.is_in_failsafe && status(sim, node) == Status::Up)
+            .filter(|&node| state.is_in_failsafe && sim.node(node).is_up())
             .map(|node| ("Failsafe mode", t!("lease-patroni-failsafe", node))),
     );
     let losses = match state.promotions.iter().any(|promotion| promotion.lost_bytes > 0) {
@@ -106,15 +105,6 @@ pub fn report_rows(sim: &dyn Simulation) -> Vec<(&'static str, String)> {
 
 fn has_data(replica: &DatabaseReplica) -> bool {
     replica.exclusion != Some(Exclusion::NoData)
-}
-
-fn is_frozen(sim: &dyn Simulation, node: ProcessId) -> bool {
-    sim.kernel().runtimes[sim.kernel().topology.slot(node)].is_agent_frozen
-}
-
-fn reaches_service(sim: &dyn Simulation, node: ProcessId) -> bool {
-    let network = &sim.kernel().network;
-    status(sim, SERVICE) == Status::Up && !network.is_cut(node, SERVICE) && !network.is_cut(SERVICE, node)
 }
 
 fn describe_replication(state: &Replication<'_>) -> String {
@@ -176,13 +166,13 @@ pub(super) fn describe_cost(promotion: &Promotion) -> String {
 
 /// Why no node can become the primary until something changes. `None` if one can.
 fn describe_obstacle(sim: &dyn Simulation, state: &Replication<'_>) -> Option<String> {
-    if status(sim, SERVICE) != Status::Up {
+    if !sim.node(SERVICE).is_up() {
         return Some(t!("lease-patroni-no-service").into());
     }
-    let running = || state.replicas.iter().filter(|replica| status(sim, replica.node) == Status::Up);
+    let running = || state.replicas.iter().filter(|replica| sim.node(replica.node).is_up());
     // A replica yields to a better one that answers it, even if that one can't reach the service.
     let better = |replica: &DatabaseReplica| {
-        let reached = sim.kernel().connected_nodes(replica.node) & replica.rivals;
+        let reached = sim.node(replica.node).connected_nodes() & replica.rivals;
         let beats = |other: &&DatabaseReplica| {
             other.lag < replica.lag || Some(other.node) != state.primary && other.rank() > replica.rank()
         };
@@ -190,13 +180,14 @@ fn describe_obstacle(sim: &dyn Simulation, state: &Replication<'_>) -> Option<St
             running().filter(|other| reached.contains(other.node) && other.priority > 0 && has_data(other));
         rivals.find(beats).map(|other| other.node)
     };
-    let contenders = || running().filter(|replica| replica.exclusion.is_none() && reaches_service(sim, replica.node));
+    let contenders =
+        || running().filter(|replica| replica.exclusion.is_none() && sim.node(replica.node).reaches_service());
     if contenders().any(|replica| better(replica).is_none()) {
         return None;
     }
     let mut text = match contenders().max_by_key(|replica| replica.rank()) {
         Some(replica) => match (replica.node, better(replica)?) {
-            (node, rival) if reaches_service(sim, rival) => t!("lease-patroni-yields-to-excluded", node, rival),
+            (node, rival) if sim.node(rival).reaches_service() => t!("lease-patroni-yields-to-excluded", node, rival),
             (node, rival) => t!("lease-patroni-yields", node, rival),
         },
         None => String::new(),

@@ -2,7 +2,6 @@
 //!
 //! Values are the user's text and may look like node names, so names are applied to each node and never to a sentence.
 
-use super::state::status;
 use crate::connectivity::reachable_voters;
 use crate::formatting::{append_sentence, format_nodes};
 use crate::headline_text::{Headline, normal_headline};
@@ -11,7 +10,7 @@ use crate::names::Names;
 use crate::t;
 use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{AcceptorState, ProcessId, QuorumCount, QuorumKind, ShortText, Simulation, Status};
+use conclave_engine::sim::{AcceptorState, ProcessId, QuorumCount, QuorumKind, ShortText, Simulation};
 
 /// The headline describes at most this many proposers.
 const MAX_DESCRIBED: usize = 3;
@@ -29,13 +28,13 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
         return None;
     }
     let names = Names::from_sim(sim);
-    let nodes: Vec<Node> = sim.kernel().topology.nodes().map(|id| Node::new(sim, &names, id)).collect();
+    let nodes: Vec<Node> = sim.topology().nodes().map(|id| Node::new(sim, &names, id)).collect();
     if let Some((ballot, value)) = &nodes.first()?.state.truly_chosen {
         return Some(chosen(sim, &names, &nodes, *ballot, &printable(value)));
     }
-    let is_up = |node: &&Node| status(sim, node.id) == Status::Up;
+    let is_up = |node: &&Node| sim.node(node.id).is_up();
     let count = nodes.iter().filter(is_up).map(|node| reachable_voters(sim, node.id)).max().unwrap_or(0);
-    let quorum = sim.kernel().members.quorum();
+    let quorum = sim.members().quorum();
     if count < quorum {
         return Some(normal_headline(t!("headline-no-quorum"), &t!("paxos-decree-no-quorum", count, quorum)));
     }
@@ -64,11 +63,11 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
 
 fn chosen(sim: &dyn Simulation, names: &Names, nodes: &[Node], ballot: Term, value: &str) -> Headline {
     let mut details = t!("paxos-decree-chosen-details", ballot = names.apply(ballot.to_string()));
-    let requests = sim.kernel().clients.all().map(|(_, request)| request).filter(|request| !request.is_read);
+    let requests = sim.clients().all().map(|(_, request)| request).filter(|request| !request.is_read);
     let wishes = requests.map(|request| (request.process, printable(&ShortText::from_u64(request.value).to_string())));
     if let Some((node, wanted)) = wishes.filter(|(_, wanted)| wanted != value).last() {
         // A node's second request may have come after its own value was chosen.
-        let request_count = sim.kernel().clients.all().filter(|(_, request)| request.process == node).count();
+        let request_count = sim.clients().all().filter(|(_, request)| request.process == node).count();
         let sentence = if node == ProcessId::Node(ballot.node) && request_count == 1 {
             t!("paxos-decree-had-to-adopt", node = names.of(node), wanted, value)
         } else {
@@ -76,7 +75,7 @@ fn chosen(sim: &dyn Simulation, names: &Names, nodes: &[Node], ballot: Term, val
         };
         append_sentence(&mut details, &sentence);
     }
-    let is_unaware = |node: &&Node| node.state.first_chosen.is_none() && status(sim, node.id) != Status::Down;
+    let is_unaware = |node: &&Node| node.state.first_chosen.is_none() && !sim.node(node.id).is_down();
     let unaware: Vec<ProcessId> = nodes.iter().filter(is_unaware).map(|node| node.id).collect();
     if nodes.iter().all(|node| node.state.first_chosen.is_none()) {
         append_sentence(&mut details, t!("paxos-decree-unknown"));

@@ -1,6 +1,6 @@
 //! Reads the current state of a run for the narrators of algorithms that rely on a service.
 
-use conclave_engine::sim::{Event, ProcessId, Simulation, Status};
+use conclave_engine::sim::{Event, ProcessId, Simulation};
 
 /// The lease service or the Kafka controller.
 pub(super) const SERVICE: ProcessId = ProcessId::Server(1);
@@ -8,14 +8,10 @@ pub(super) const SERVICE: ProcessId = ProcessId::Server(1);
 /// How far back to look for the steps of a handover in progress.
 const RECENT_EVENTS: usize = 256;
 
-pub(super) fn status(sim: &dyn Simulation, process: ProcessId) -> Status {
-    sim.kernel().statuses[sim.kernel().topology.slot(process)]
-}
-
 /// Whether `node` is running and has not yet acted as leader in the epoch or lease numbered `term`.
 pub(super) fn has_yet_to_lead(sim: &dyn Simulation, node: ProcessId, term: u64) -> bool {
-    let mut own_tenures = sim.kernel().metrics.tenures.iter().filter(|tenure| tenure.process == node);
-    status(sim, node) == Status::Up && !own_tenures.any(|tenure| tenure.term.is_some_and(|led| led.number == term))
+    let mut own_tenures = sim.facts().tenures().iter().filter(|tenure| tenure.process == node);
+    sim.node(node).is_up() && !own_tenures.any(|tenure| tenure.term.is_some_and(|led| led.number == term))
 }
 
 /// The latest events, newest first.

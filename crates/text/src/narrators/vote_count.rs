@@ -19,15 +19,15 @@ impl VoteCount {
     /// `None` unless the votes were a majority by the membership that the winner had once it led.
     pub fn of(win: &Win<'_>) -> Option<VoteCount> {
         let sim = win.sim;
-        let election = sim.facts().elections.latest_won()?;
+        let election = sim.facts().elections().latest_won()?;
         let Winner { votes, members, .. } = election.winner?;
         let electorate = members.voters | members.outgoing_voters;
         let votes = (votes | win.node.into()) & electorate;
         let (first_candidate, timer) = election.first_candidate.unwrap_or((win.node, None));
         let timer = timer.and_then(|timer| sim.timer_names().get(usize::from(timer)));
-        let mut earliest = sim.facts().candidacies.recent().iter().filter(|one| one.from == election.from);
+        let mut earliest = sim.facts().candidacies().recent().iter().filter(|one| one.from == election.from);
         let is_tie = earliest.clone().count() > 1 && earliest.any(|one| one.node == win.node);
-        let recent = || sim.facts().candidacies.recent().iter().filter(|one| one.from > win.since);
+        let recent = || sim.facts().candidacies().recent().iter().filter(|one| one.from > win.since);
         let has_lost_before =
             recent().any(|one| one.node == win.node && one.from >= election.from && one.proposed_term() != win.term);
         let had_earlier_rival = recent().any(|one| one.node != win.node && one.from < election.from);

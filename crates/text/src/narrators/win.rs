@@ -1,7 +1,7 @@
 //! Finds the latest election win in a run's history, and the events that led to it.
 
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{Event, EventId, EventKind, Fault, MessageRef, Micros, ProcessId, Simulation, Status};
+use conclave_engine::sim::{Event, EventId, EventKind, Fault, MessageRef, Micros, ProcessId, Simulation};
 
 /// The moment at which the latest leader took over.
 pub(super) struct Win<'a> {
@@ -20,12 +20,11 @@ impl<'a> Win<'a> {
     /// The latest election win. `None` if a rule has been disabled, or if an action other than a client request has
     /// followed the win.
     pub fn latest(sim: &'a dyn Simulation) -> Option<Win<'a>> {
-        let (tenure, earlier) = sim.kernel().metrics.tenures.split_last()?;
+        let (tenure, earlier) = sim.facts().tenures().split_last()?;
         let history = sim.history();
         let is_request = |fault: &Fault| matches!(fault, Fault::Write(..) | Fault::Read(..));
         let last_action = history.actions.iter().rposition(|action| !is_request(&action.fault));
-        if sim.kernel().disabled_rules != 0 || last_action.is_some_and(|index| history.actions[index].at > tenure.from)
-        {
+        if sim.disabled_rules() != 0 || last_action.is_some_and(|index| history.actions[index].at > tenure.from) {
             return None;
         }
         let mut events = (history.first()..first_event_after(sim, tenure.from)).rev().map_while(|id| history.event(id));
@@ -78,10 +77,9 @@ impl<'a> Win<'a> {
 
     /// The nodes with a higher ID than the winner's, and whether all of them are down.
     pub fn higher_nodes(&self) -> (Vec<ProcessId>, bool) {
-        let kernel = self.sim.kernel();
         let higher: Vec<ProcessId> =
-            kernel.topology.nodes().filter(|&node| kernel.labels.ids.is_higher(node, self.node)).collect();
-        let all_down = higher.iter().all(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Down);
+            self.sim.topology().nodes().filter(|&node| self.sim.labels().ids.is_higher(node, self.node)).collect();
+        let all_down = higher.iter().all(|&node| self.sim.node(node).is_down());
         (higher, all_down)
     }
 }

@@ -7,7 +7,7 @@ use crate::headline_text::{Headline, normal_headline};
 use crate::inspector::granted_votes;
 use crate::{format_node_set, t};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Inspection, NodeSet, ProcessId, QuorumKind, ServerRank, Simulation, Status, Value};
+use conclave_engine::sim::{Inspection, NodeSet, ProcessId, QuorumKind, ServerRank, Simulation, Value};
 use std::collections::BTreeMap;
 
 pub fn narrator() -> Narrator {
@@ -44,8 +44,7 @@ pub fn format_zxid(rank: &ServerRank) -> String {
 ///
 /// Empty outside the election phase, and if a rule has been disabled, because votes may then be compared differently.
 pub fn ranking(sim: &dyn Simulation, inspections: &[Inspection]) -> Vec<ServerRank> {
-    let kernel = sim.kernel();
-    if kernel.metrics.has_quorum_leader() || kernel.disabled_rules != 0 {
+    if sim.facts().has_followed_leader() || sim.disabled_rules() != 0 {
         return Vec::new();
     }
     let is_in_state = |state| connected(sim, inspections).any(|(_, server)| server.role_state.label_id == state);
@@ -63,11 +62,8 @@ fn connected<'a>(
     sim: &'a dyn Simulation,
     inspections: &'a [Inspection],
 ) -> impl Iterator<Item = (ProcessId, &'a Inspection)> {
-    let kernel = sim.kernel();
-    kernel.topology.nodes().zip(inspections).filter(move |&(node, _)| {
-        kernel.statuses[kernel.topology.slot(node)] == Status::Up
-            && kernel.members.may_vote(node)
-            && reachable_voters(sim, node) >= kernel.members.quorum()
+    sim.topology().nodes().zip(inspections).filter(move |&(node, _)| {
+        sim.node(node).is_up() && sim.members().may_vote(node) && reachable_voters(sim, node) >= sim.members().quorum()
     })
 }
 
@@ -81,7 +77,7 @@ fn has_weight(sim: &dyn Simulation, node: ProcessId) -> bool {
 }
 
 fn election(sim: &dyn Simulation) -> Option<Headline> {
-    let inspections: Vec<Inspection> = sim.kernel().topology.nodes().map(|node| sim.inspect(node)).collect();
+    let inspections: Vec<Inspection> = sim.topology().nodes().map(|node| sim.inspect(node)).collect();
     let is_elected =
         |server: &Inspection| server.role_state.label_id == "leading" && server.role_state.role == Role::Candidate;
     if let Some((node, elected)) = connected(sim, &inspections).find(|(_, server)| is_elected(server)) {
@@ -99,7 +95,7 @@ fn election(sim: &dyn Simulation) -> Option<Headline> {
     }
     let ranks = ranking(sim, &inspections);
     let best = ranks.first()?;
-    if inspections[sim.kernel().topology.slot(best.server)].role_state.label_id != "looking" {
+    if inspections[sim.topology().slot(best.server)].role_state.label_id != "looking" {
         return Some(normal_headline(t!("zab-phase-election"), &t!("zab-not-voting-yet", node = best.server)));
     }
     let mut details = describe_support(sim, &inspections, best.server).unwrap_or_else(|| t!("zab-voting").into());
@@ -115,9 +111,9 @@ fn stalled_election(sim: &dyn Simulation, inspections: &[Inspection]) -> Option<
     let node = choice(connected(sim, inspections).next()?.1)?;
     let voters: NodeSet = connected(sim, inspections).map(|(voter, _)| voter).collect();
     let is_unanimous = connected(sim, inspections).all(|(_, server)| choice(server) == Some(node));
-    let is_heard = !(sim.kernel().connected_nodes(node) & voters).is_empty();
+    let is_heard = !(sim.node(node).connected_nodes() & voters).is_empty();
     let details = || t!("zab-stalled-details", nodes = format_node_set(voters), node);
-    (is_unanimous && is_heard && sim.kernel().leaders().is_empty() && !voters.contains(node))
+    (is_unanimous && is_heard && sim.facts().acting_leaders().is_empty() && !voters.contains(node))
         .then(|| normal_headline(t!("zab-stalled"), &details()))
 }
 
@@ -140,7 +136,7 @@ fn describe_support(sim: &dyn Simulation, inspections: &[Inspection], node: Proc
 fn win_reason(win: &Win<'_>) -> Option<String> {
     // Every server opens an election by voting for itself, so its last such vote holds the rank that it ran with.
     let mut ranks: BTreeMap<ProcessId, ServerRank> = BTreeMap::new();
-    let since = win.sim.facts().elections.latest_won()?.from;
+    let since = win.sim.facts().elections().latest_won()?.from;
     let events = win.earlier_events().filter(|event| event.at >= since || event.process == win.node);
     for vote in events.filter_map(|event| win.sent(event, "looking_vote")) {
         let [leader, epoch, zxid_epoch, zxid_counter, _] = vote.values;

@@ -1,6 +1,6 @@
 //! Says why a client of the ZooKeeper recipe leads, which clients are queued behind it, and how one takes over.
 
-use super::state::{recent_events, status};
+use super::state::recent_events;
 use super::{Narrator, Win};
 use crate::formatting::append_sentence;
 use crate::t;
@@ -15,7 +15,7 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
     let CoordinationState::Session { sequence: Some(sequence), .. } = win.sim.inspect(node).coordination? else {
         return None;
     };
-    if win.sim.facts().elections.latest_won()?.winner?.kept_session {
+    if win.sim.facts().elections().latest_won()?.winner?.kept_session {
         return Some(t!("zookeeper-kept-session", node, token = win.term?));
     }
     let own_events = win.earlier_events().filter(|event| event.process == node);
@@ -36,10 +36,8 @@ fn win_reason(win: &Win<'_>) -> Option<String> {
 
 /// The state of the most up-to-date live server.
 fn newest_server(sim: &dyn Simulation) -> Option<Inspection> {
-    let kernel = sim.kernel();
-    let servers = usize::from(kernel.topology.nodes)..kernel.topology.process_count();
-    let up = servers.filter(|&slot| kernel.statuses[slot] != Status::Down);
-    up.map(|slot| sim.inspect(kernel.topology.process_at(slot)))
+    let live = sim.topology().servers().filter(|&server| !sim.node(server).is_down());
+    live.map(|server| sim.inspect(server))
         .max_by_key(|server| server.coordination.as_ref().and_then(CoordinationState::zxid))
 }
 
@@ -56,13 +54,14 @@ fn queued_behind(sim: &dyn Simulation, leader: ProcessId) -> Option<Vec<ProcessI
 
 /// Describes the steps between the deletion of the last leader's znode and its successor taking over.
 fn handover(sim: &dyn Simulation) -> Option<String> {
-    let (tenure, server) = (sim.kernel().metrics.tenures.last()?, newest_server(sim)?);
+    let tenure = sim.facts().tenures().last()?;
+    let server = newest_server(sim)?;
     let previous = tenure.process;
     if server.log.iter().any(|znode| Some(znode.term) == tenure.term) {
         return None;
     }
     let Some(&node) = queue(&server)?.first() else { return Some(t!("zookeeper-handover-empty").into()) };
-    if status(sim, node) != Status::Up {
+    if !sim.node(node).is_up() {
         return Some(t!("zookeeper-handover-stopped", node));
     }
     let is_watching = !sim.inspect(node).waits_for.is_empty();
@@ -71,7 +70,7 @@ fn handover(sim: &dyn Simulation) -> Option<String> {
     };
     let has_expired = || recent_events(sim).any(|event| matches!(event.note(), Some(Note::SessionExpired { .. })));
     Some(match is_watching {
-        true if status(sim, previous) != Status::Up && has_expired() => {
+        true if !sim.node(previous).is_up() && has_expired() => {
             t!("zookeeper-handover-expired", node, previous)
         }
         true => t!("zookeeper-handover-deleted", node, previous),
@@ -86,7 +85,7 @@ fn split_brain(sim: &dyn Simulation, leaders: &[ProcessId]) -> Option<String> {
     let CoordinationState::Queue { sessions, .. } = server.coordination? else { return None };
     let has_expired = |&leader: &ProcessId| matches!(sim.inspect(leader).coordination, Some(CoordinationState::Session { id: Some(id), .. }) if !sessions.contains(&id));
     let node = leaders.iter().copied().find(has_expired)?;
-    Some(match status(sim, node) {
+    Some(match sim.node(node).status() {
         Status::Paused => t!("zookeeper-split-brain-paused", node),
         _ => t!("zookeeper-split-brain", node),
     })

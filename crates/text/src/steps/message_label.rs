@@ -47,7 +47,7 @@ impl MessageLabel {
                 Some(value) => t!("steps-reports-value", value, ballot),
                 None => t!("steps-accepted-earlier", ballot),
             }),
-            nominee.map(|node| match sim.kernel().labels.ids.given(node) {
+            nominee.map(|node| match sim.labels().ids.given(node) {
                 Some(id) => t!("steps-id", id),
                 None => with_names(sim, t!("steps-nominee", node)),
             }),

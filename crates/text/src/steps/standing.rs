@@ -8,7 +8,7 @@ use crate::names::with_names;
 use crate::t;
 use conclave_engine::sim::facts::Candidacy;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{FlightState, NodeSet, QuorumKind, Simulation, Status};
+use conclave_engine::sim::{NodeSet, QuorumKind, Simulation};
 
 /// One line, which is the headline's title unless Raft candidates are competing.
 pub fn describe_standing(words: &Words, sim: &dyn Simulation) -> String {
@@ -19,19 +19,18 @@ pub fn describe_standing(words: &Words, sim: &dyn Simulation) -> String {
 
 /// Names the rivals in the latest term, or says that they have split the vote. `None` if there aren't several.
 fn rivalry(words: &Words, sim: &dyn Simulation) -> Option<String> {
-    let kernel = sim.kernel();
-    let term = kernel.role_states.iter().filter_map(|state| state.term).max()?;
+    let term = sim.facts().highest_term()?;
     let is_rival = |it: &&Candidacy| it.asks_for == Some(QuorumKind::Votes) && it.term == Some(term);
-    let rivals: Vec<&Candidacy> = sim.facts().candidacies.recent().iter().filter(is_rival).collect();
+    let rivals: Vec<&Candidacy> = sim.facts().candidacies().recent().iter().filter(is_rival).collect();
     if rivals.len() < 2 || rivals.iter().any(|rival| !rival.is_open) {
         return None;
     }
     let has_voted: NodeSet = rivals.iter().flat_map(|rival| rival.granted.nodes().chain([rival.node])).collect();
     let can_win = |rival: &&Candidacy| {
-        let pending = kernel.flights.iter().filter(|it| it.state != FlightState::Free && it.term == Some(term));
+        let pending = sim.undelivered_messages().filter(|it| it.term == Some(term));
         let voters = pending.filter_map(|flight| {
             let (message, kind) = (flight.message, message_kind(sim, flight.message.kind)?);
-            let is_alive = kernel.statuses[kernel.topology.slot(message.to)] != Status::Down;
+            let is_alive = !sim.node(message.to).is_down();
             let may_be_granted = kind.has_purpose(Purpose::Candidacy) && is_alive && !has_voted.contains(message.to);
             match kind.field(&message.values, "granted") {
                 Some(1) if message.to == rival.node => Some(message.from),
@@ -40,7 +39,7 @@ fn rivalry(words: &Words, sim: &dyn Simulation) -> Option<String> {
         });
         sim.is_quorum(rival.node, voters.chain(rival.votes.nodes()).chain([rival.node]).collect())
     };
-    let is_undecided = |node| !has_voted.contains(node) && kernel.statuses[kernel.topology.slot(node)] != Status::Down;
+    let is_undecided = |node| !has_voted.contains(node) && !sim.node(node).is_down();
     let has_undecided_voter = sim.members_of(rivals[0].node).voters.nodes().any(is_undecided);
     let term = words.term(term);
     Some(match rivals.iter().any(can_win) {

@@ -34,10 +34,9 @@ impl<'a> Explainer<'a> {
 
     /// Explains the last corrupting write: the data it damaged, why the store accepted it, and its causes.
     pub(super) fn explain_corruption(&mut self) {
-        let kernel = self.sim.kernel();
-        let Some(worst) = kernel.store.last_corruption else { return self.add_note(t!("why-store-intact")) };
-        self.add_note(store_writes::describe_corruption(kernel.workload.job, &worst).unwrap_or_default());
-        self.add_note(store_writes::describe_fencing(&kernel.store, kernel.has_fencing_tokens));
+        let Some(worst) = self.sim.store().last_corruption else { return self.add_note(t!("why-store-intact")) };
+        self.add_note(store_writes::describe_corruption(self.sim.workload().job, &worst).unwrap_or_default());
+        self.add_note(store_writes::describe_fencing(self.sim.store(), self.sim.election_issues_tokens()));
         self.trace_causes(Some(worst.event));
     }
 
@@ -202,7 +201,7 @@ impl<'a> Explainer<'a> {
     /// Ends the explanation of a win with the crash, pause or partition that removed the previous leader. The chain of
     /// causes misses it if a periodic check noticed the failure, as with leases and Kafka sessions.
     fn add_predecessor_failure(&mut self, win: &Event) {
-        let tenures = &self.sim.kernel().metrics.tenures;
+        let tenures = self.sim.facts().tenures();
         let own = tenures.iter().rposition(|tenure| tenure.process == win.process && tenure.from == win.at);
         let Some(previous) = own.and_then(|own| tenures[..own].last()) else { return };
         let last_change = self.find_last_before(win.id, |event| {
@@ -214,7 +213,7 @@ impl<'a> Explainer<'a> {
         let failure = outage.map(|outage| self.causing_action(outage).unwrap_or(outage));
         let failure = failure.or_else(|| {
             // With a coordination service, only the link to the service keeps a leader in place.
-            let peer = if self.sim.kernel().topology.servers > 0 { ProcessId::Server(1) } else { win.process };
+            let peer = if self.sim.has_service() { ProcessId::Server(1) } else { win.process };
             let cut = self.last_partition(previous.process, peer, win.id);
             cut.or_else(|| self.last_partition(peer, previous.process, win.id)).filter(|_| peer != previous.process)
         });

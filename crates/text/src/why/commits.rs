@@ -7,7 +7,7 @@ use crate::formatting::{format_duration, format_nodes, format_number};
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{FlightState, ProcessId, Status};
+use conclave_engine::sim::{ProcessId, Status};
 
 impl<'a> Explainer<'a> {
     /// Explains whether the entry at `index` (1-based) in the process's log is committed and, if not, which nodes lack
@@ -21,7 +21,7 @@ impl<'a> Explainer<'a> {
             return self.add_note_citing(RuleTopic::Committing, text);
         }
         let has_entry = |node: &ProcessId| self.entry(*node, index).is_some_and(|(other_term, _)| other_term == term);
-        let members = self.sim.kernel().members;
+        let members = self.sim.members();
         let voters = self.nodes().filter(|&node| members.may_vote(node));
         let (holders, others): (Vec<ProcessId>, Vec<ProcessId>) = voters.partition(has_entry);
         let (count, total, quorum) = (holders.len(), members.voters.len(), members.quorum());
@@ -70,8 +70,7 @@ impl<'a> Explainer<'a> {
         if self.status(other) == Status::Down {
             return self.add_note(t!("why-node-down", node = other));
         }
-        let flights = self.sim.kernel().flights.iter();
-        let in_flight = flights.filter(|flight| flight.state == FlightState::InFlight).find(|flight| {
+        let in_flight = self.sim.messages_in_flight().find(|flight| {
             let message = &flight.message;
             message.from == from && message.to == other && self.has_purpose(message, Purpose::Replication)
         });
@@ -80,7 +79,7 @@ impl<'a> Explainer<'a> {
             return self.add_event_with_remark(flight.sent_event, t!("why-arrives-in", duration = remaining));
         }
         let lost = self.find_last(|event| is_lost(event, from, other));
-        let is_cut = self.sim.kernel().network.is_cut(from, other);
+        let is_cut = self.sim.network().is_cut(from, other);
         match lost.filter(|_| is_cut) {
             Some(lost) => {
                 self.add_event(lost.id);

@@ -17,7 +17,7 @@ pub(super) fn chosen_value(sim: &dyn Simulation) -> Option<(Term, String)> {
 
 impl Explainer<'_> {
     pub(super) fn explain_decision(&mut self) {
-        let quorum = self.sim.kernel().members.quorum();
+        let quorum = self.sim.members().quorum();
         let Some((ballot, _)) = chosen_value(self.sim) else { return self.explain_no_decision(quorum) };
         self.add_note_citing(RuleTopic::Committing, t!("why-decree-chosen", quorum, ballot));
         let is_accepted = |event: &Event| self.delivers(event, Purpose::Replication, ballot) && event.reason.is_none();
@@ -52,7 +52,7 @@ impl Explainer<'_> {
 
     fn explain_no_decision(&mut self, quorum: usize) {
         self.add_note_citing(RuleTopic::Committing, t!("why-decree-open", quorum));
-        if self.sim.kernel().clients.count() == 0 {
+        if self.sim.clients().count() == 0 {
             self.add_note(t!("why-decree-no-proposal"));
         }
         let stopped: Vec<ProcessId> = self.nodes().filter(|&node| self.status(node) != Status::Up).collect();

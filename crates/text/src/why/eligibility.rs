@@ -19,7 +19,7 @@ impl Explainer<'_> {
     /// Explains why `process` was barred from leading, if one of the `LIMITS` barred it. Adds
     /// the latest such event since the previous leader's tenure ended.
     pub(super) fn explain_ineligibility(&mut self, process: ProcessId) {
-        let tenures = &self.sim.kernel().metrics.tenures;
+        let tenures = self.sim.facts().tenures();
         let leaderless_since = tenures.iter().filter_map(|tenure| tenure.until).max().unwrap_or(0);
         let find_limit =
             |event: &Event| LIMITS.iter().find(|(id, _)| event.reason.is_some_and(|reason| reason.0 == *id));

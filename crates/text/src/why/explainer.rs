@@ -100,7 +100,7 @@ impl<'a> Explainer<'a> {
             .or(event.rule)
             .or_else(|| self.trigger_of(event).and_then(|trigger| trigger.rule));
         // Without fencing the store accepts every write, so no fencing rule applies.
-        let fenced = self.sim.kernel().store.config.fencing != FencingMode::Off;
+        let fenced = self.sim.store().config.fencing != FencingMode::Off;
         let rule = self.cite(deciding_rule.filter(|rule| rule.prefix != 'F' || fenced));
         self.steps.push(Step { event: Some(id), at: Some(event.at), text, rule });
     }
@@ -109,7 +109,7 @@ impl<'a> Explainer<'a> {
     /// because the node goes on to reply in the same step.
     fn step_down_rule(&self, event: &Event) -> Option<Rule> {
         let EventKind::RoleChanged(role_state) = event.kind else { return None };
-        let ended = self.sim.kernel().metrics.tenure_ended_at(event.process, event.at)?;
+        let ended = self.sim.facts().tenure_ended_at(event.process, event.at)?;
         self.rule_for(RuleTopic::SteppingDown)
             .filter(|_| role_state.role != Role::Leader && role_state.term > ended.term)
     }
@@ -139,7 +139,7 @@ impl<'a> Explainer<'a> {
     fn cite(&self, rule: Option<Rule>) -> Option<RuleText> {
         let rule = rule?;
         // Patroni doesn't let just any candidate acquire a free lease.
-        let is_open_race = rule == Rule::new('L', 3) && self.sim.kernel().disabled_rules == 0;
+        let is_open_race = rule == Rule::new('L', 3) && self.sim.disabled_rules() == 0;
         let rule = match self.sim.replication().filter(|_| is_open_race) {
             Some(state) if state.promotions.is_empty() => return None,
             Some(state) => Rule::new('L', if state.is_synchronous { 12 } else { 11 }),
@@ -183,19 +183,19 @@ impl<'a> Explainer<'a> {
     }
 
     pub fn status(&self, process: ProcessId) -> Status {
-        self.sim.kernel().statuses[self.sim.kernel().topology.slot(process)]
+        self.sim.node(process).status()
     }
 
-    pub fn role_state(&self, process: ProcessId) -> &'a RoleState {
-        &self.sim.kernel().role_states[self.sim.kernel().topology.slot(process)]
+    pub fn role_state(&self, process: ProcessId) -> RoleState {
+        self.sim.node(process).role_state()
     }
 
     pub fn is_leader(&self, process: ProcessId) -> bool {
-        self.status(process) != Status::Down && self.role_state(process).role == Role::Leader
+        self.sim.node(process).is_leader()
     }
 
     pub fn nodes(&self) -> impl Iterator<Item = ProcessId> + use<> {
-        self.sim.kernel().topology.nodes()
+        self.sim.topology().nodes()
     }
 
     /// The last event before `end` in which the process took on `role`.

@@ -46,8 +46,9 @@ impl<'a> Explainer<'a> {
 
     /// Any part may be empty. `None` if the question isn't about a change of leadership.
     fn failover_story(&self, question: Question) -> Option<[String; 3]> {
-        let (store, now) = (&self.sim.kernel().store, self.sim.now());
-        let mut leaders = self.tenures().iter().filter(|tenure| tenure.until.is_none());
+        let store = self.sim.store();
+        let now = self.sim.now();
+        let mut leaders = self.sim.facts().open_tenures();
         let first_step = || Some(self.steps.first()?.text.clone());
         match question {
             Question::Leader(node) => {
@@ -89,7 +90,7 @@ impl<'a> Explainer<'a> {
     }
 
     fn tenures(&self) -> &'a [Tenure] {
-        &self.sim.kernel().metrics.tenures
+        self.sim.facts().tenures()
     }
 
     /// The node's last tenure that had begun by `at`.
@@ -127,7 +128,7 @@ impl<'a> Explainer<'a> {
     fn win_story(&self, tenure: &Tenure) -> [String; 3] {
         let (previous, win) = (self.tenure_before(tenure.from), self.describe_win(tenure));
         let vacancy = self.vacancy(previous, tenure.from);
-        if self.sim.kernel().topology.servers > 0 {
+        if self.sim.has_service() {
             let detection = self.words.find("algorithm.leader_lost").filter(|_| previous.is_some());
             return [vacancy, detection.unwrap_or_default().into(), sentences(&win).take(1).collect()];
         }
@@ -141,14 +142,15 @@ impl<'a> Explainer<'a> {
 
     /// Says why a node won. The deciding values are known only until the next fault.
     fn describe_win(&self, tenure: &Tenure) -> String {
-        let (kernel, node, in_term) = (self.sim.kernel(), tenure.process, self.words.in_term(tenure.term));
+        let node = tenure.process;
+        let in_term = self.words.in_term(tenure.term);
         if let Some(reason) = win_reason(self.words, self.sim, node).filter(|_| self.tenures().last() == Some(tenure)) {
             return reason;
         }
         let is_variant = ["standby", "zen_discovery"].iter().any(|id| self.bool_setting(node, id) == Some(true));
-        if is_variant || kernel.disabled_rules != 0 || Narrator::of(self.words).is_none() {
+        if is_variant || self.sim.disabled_rules() != 0 || Narrator::of(self.words).is_none() {
             t!("why-summary-took-over", node, in_term)
-        } else if kernel.topology.servers > 0 {
+        } else if self.sim.has_service() {
             t!("why-summary-won-at-service", node, in_term)
         } else if self.sim.requires_majority() {
             t!("why-summary-won-majority", node, in_term)
@@ -173,8 +175,7 @@ impl<'a> Explainer<'a> {
 
     fn candidacy_story(&self, candidacy: &'a Event) -> Option<[String; 3]> {
         let is_first = self.first_candidacy(candidacy.process, candidacy.id + 1)?.id == candidacy.id;
-        let start =
-            self.describe_candidacy(candidacy).filter(|_| is_first && self.sim.kernel().topology.servers == 0)?;
+        let start = self.describe_candidacy(candidacy).filter(|_| is_first && !self.sim.has_service())?;
         Some([self.vacancy(self.tenure_before(candidacy.at), candidacy.at), start, String::new()])
     }
 
@@ -183,7 +184,7 @@ impl<'a> Explainer<'a> {
         let (node, trigger) = (candidacy.process, self.trigger_of(candidacy)?);
         match trigger.kind {
             // A leader that steps down wasn't waiting for one.
-            EventKind::TimerFired { .. } if self.sim.kernel().metrics.tenure_ended_at(node, trigger.at).is_none() => {
+            EventKind::TimerFired { .. } if self.sim.facts().tenure_ended_at(node, trigger.at).is_none() => {
                 let duration = format_duration(trigger.at - self.cause_of(trigger)?.at);
                 Some(t!("why-summary-timed-out", node, duration))
             }
@@ -208,15 +209,14 @@ impl<'a> Explainer<'a> {
     }
 
     fn corruption_story(&self, write: &LedgerEntry) -> Option<[String; 3]> {
-        let kernel = self.sim.kernel();
         let rival =
             write.conflict.map_or_else(|| self.tenure_before(write.at), |first| self.tenure_of(first.writer, first.at));
         let mut tenures =
             [self.tenure_of(write.writer, write.at)?, rival.filter(|rival| rival.process != write.writer)?];
         tenures.sort_by_key(|tenure| tenure.from);
         let [old, new] = tenures;
-        let is_unchecked = kernel.store.config.fencing == FencingMode::Off || write.token.is_none();
-        let result = match kernel.workload.job {
+        let is_unchecked = self.sim.store().config.fencing == FencingMode::Off || write.token.is_none();
+        let result = match self.sim.workload().job {
             Job::Database if is_unchecked && write.conflict.is_some() => {
                 let number = format_number(display_number(Job::Database, write.number));
                 t!("why-summary-sold-twice", node = old.process, number)

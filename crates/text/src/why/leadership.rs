@@ -10,7 +10,7 @@ use crate::inspector::granted_votes;
 use crate::narrators::Narrator;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Event, EventId, EventKind, FlightState, ProcessId, QuorumCount, Status, VoterStatus};
+use conclave_engine::sim::{Event, EventId, EventKind, ProcessId, QuorumCount, Status, VoterStatus};
 
 impl<'a> Explainer<'a> {
     pub(super) fn explain_not_leader(&mut self, node: ProcessId) {
@@ -41,7 +41,7 @@ impl<'a> Explainer<'a> {
 
     fn explain_follower(&mut self, node: ProcessId) {
         let inspection = self.sim.inspect(node);
-        let role_state = *self.role_state(node);
+        let role_state = self.role_state(node);
         match role_state.leader.filter(|&leader| leader != node) {
             Some(leader) => {
                 let in_term = self.words.in_term(role_state.term);
@@ -123,8 +123,7 @@ impl<'a> Explainer<'a> {
     /// Explains why candidate `node` lacks `voter`'s vote, based on the last request or reply between them after the
     /// event `since`.
     fn explain_missing_vote(&mut self, node: ProcessId, voter: ProcessId, since: EventId) {
-        let flights = self.sim.kernel().flights.iter();
-        let in_flight = flights.filter(|flight| flight.state == FlightState::InFlight && flight.sent_event > since);
+        let in_flight = self.sim.messages_in_flight().filter(|flight| flight.sent_event > since);
         let between =
             |from, to| in_flight.clone().find(|flight| flight.message.from == from && flight.message.to == to);
         let now = self.sim.now();
@@ -147,7 +146,7 @@ impl<'a> Explainer<'a> {
             self.add_event(last.id);
             if let Some(message) = message_of(last)
                 && let Some(cut) = self.last_partition(message.from, message.to, last.id)
-                && self.sim.kernel().network.is_cut(message.from, message.to)
+                && self.sim.network().is_cut(message.from, message.to)
             {
                 self.add_event(cut.id);
             }
@@ -210,7 +209,7 @@ impl<'a> Explainer<'a> {
     }
 
     fn can_send(&self, from: ProcessId, to: ProcessId) -> bool {
-        self.status(from) == Status::Up && !self.sim.kernel().network.is_cut(from, to)
+        self.status(from) == Status::Up && !self.sim.network().is_cut(from, to)
     }
 
     pub(super) fn explain_multiple_leaders(&mut self) {
@@ -239,17 +238,19 @@ impl<'a> Explainer<'a> {
     }
 
     pub(super) fn explain_no_leader(&mut self) {
-        let kernel = self.sim.kernel();
-        let voters = kernel.members.voters;
+        let voters = self.sim.members().voters;
         let total = voters.len();
         let up = self.nodes().filter(|&node| self.status(node) == Status::Up && voters.contains(node)).count();
         let running = self.nodes().filter(|&node| self.status(node) == Status::Up);
         let best = running.map(|node| reachable_voters(self.sim, node)).max();
-        let quorum = kernel.members.quorum();
-        let needs_majority = self.sim.requires_majority() && kernel.topology.servers == 0;
+        let quorum = self.sim.members().quorum();
+        let needs_majority = self.sim.has_node_quorums();
         if needs_majority && up < quorum {
-            let members =
-                if total == usize::from(kernel.topology.nodes) { t!("headline-nodes") } else { t!("headline-voters") };
+            let members = if total == usize::from(self.sim.topology().nodes) {
+                t!("headline-nodes")
+            } else {
+                t!("headline-voters")
+            };
             self.add_note_citing(RuleTopic::Winning, t!("why-too-few-up", up, total, members, quorum));
             let unavailable: Vec<ProcessId> =
                 self.nodes().filter(|&node| self.status(node) != Status::Up && voters.contains(node)).collect();
@@ -263,8 +264,8 @@ impl<'a> Explainer<'a> {
             return self.add_if_found(cut);
         }
         self.nodes().for_each(|node| self.explain_ineligibility(node));
-        let has_lost_service = kernel.service_quorum().is_some_and(|service| !service.has_majority());
-        let awaits_promotion = self.sim.replication().is_some() && !kernel.metrics.tenures.is_empty();
+        let has_lost_service = self.sim.service_quorum().is_some_and(|service| !service.has_majority());
+        let awaits_promotion = self.sim.replication().is_some() && self.sim.facts().has_had_leader();
         if has_lost_service || awaits_promotion {
             let details = headline(self.words, self.sim).details;
             self.add_note(details);
@@ -302,7 +303,7 @@ impl<'a> Explainer<'a> {
     }
 
     fn explain_last_tenure_end(&mut self) {
-        let tenures = &self.sim.kernel().metrics.tenures;
+        let tenures = self.sim.facts().tenures();
         let ended = tenures.iter().rev().filter_map(|tenure| Some((tenure.until?, tenure.process))).max();
         let Some((until, node)) = ended else {
             let paused = self.nodes().find(|&node| self.is_leader(node) && self.status(node) == Status::Paused);

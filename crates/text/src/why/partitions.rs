@@ -14,8 +14,8 @@ impl<'a> Explainer<'a> {
     /// The latest action that cut a link to or from `process`, among the links that were still cut just before event
     /// `end`.
     pub(super) fn last_partition_around(&self, process: ProcessId, end: EventId) -> Option<&'a Event> {
-        let topology = self.sim.kernel().topology;
-        let others = (0..topology.process_count()).map(|slot| topology.process_at(slot));
+        let topology = self.sim.topology();
+        let others = topology.processes();
         let links = others.filter(|&other| other != process).flat_map(|other| [(process, other), (other, process)]);
         links.filter_map(|(from, to)| self.last_partition(from, to, end)).max_by_key(|event| event.id)
     }
@@ -81,7 +81,7 @@ impl<'a> Explainer<'a> {
 
     /// The role of a node whose last change before `action` is no longer in the retained history.
     fn role_before_history(&self, node: ProcessId, action: &Action) -> RoleState {
-        let mut tenures = self.sim.kernel().metrics.tenures.iter().filter(|tenure| tenure.process == node);
+        let mut tenures = self.sim.facts().tenures().iter().filter(|tenure| tenure.process == node);
         let led = tenures.find(|tenure| tenure.from <= action.at && tenure.until.is_none_or(|until| until > action.at));
         led.map_or_else(RoleState::default, |led| RoleState {
             role: Role::Leader,

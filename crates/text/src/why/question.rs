@@ -10,7 +10,7 @@ use crate::names::{Names, with_names};
 use crate::{store_writes, t};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
-    Event, EventId, EventKind, ProcessId, Simulation, Status, Verdict, check_linearizability, is_store_rejection,
+    Event, EventId, EventKind, ProcessId, Simulation, Verdict, check_linearizability, is_store_rejection,
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -100,10 +100,10 @@ pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) ->
         Question::NoLeader => t!("why-question-no-leader").into(),
         Question::MultipleLeaders => t!("why-question-multiple-leaders").into(),
         Question::NotLeader(node) => {
-            let is_candidate = sim.kernel().role_states[sim.kernel().topology.slot(node)].role == Role::Candidate;
+            let is_candidate = sim.node(node).role() == Role::Candidate;
             if is_candidate { t!("why-question-not-leader-yet", node) } else { t!("why-question-not-leader", node) }
         }
-        Question::Leader(node) if is_stale_leader(sim, node) => t!("why-question-stale-leader", node),
+        Question::Leader(node) if sim.facts().has_later_rival(node) => t!("why-question-stale-leader", node),
         Question::Leader(node) => t!("why-question-leader", node),
         Question::StartedElection(node) => t!("why-question-started-election", node),
         Question::Rejected(node) => t!("why-question-last-rejection", node),
@@ -149,32 +149,15 @@ fn event_question_text(words: &Words, sim: &dyn Simulation, event: &Event) -> St
     }
 }
 
-/// Whether another node became leader during this node's ongoing tenure.
-fn is_stale_leader(sim: &dyn Simulation, node: ProcessId) -> bool {
-    let tenures = &sim.kernel().metrics.tenures;
-    let own = tenures.iter().rposition(|tenure| tenure.process == node && tenure.until.is_none());
-    // Without terms, a leader that outlasts its successor is the leader again.
-    own.is_some_and(|own| {
-        tenures[own + 1..]
-            .iter()
-            .any(|tenure| tenure.process != node && (tenure.term.is_some() || tenure.until.is_none()))
-    })
-}
-
 /// The most relevant question about the current state of a run.
 pub fn run_question(sim: &dyn Simulation) -> Question {
-    let kernel = sim.kernel();
     if let Some(index) = sim.invariants().iter().position(|status| matches!(status.verdict, Verdict::Violated(_))) {
         return Question::Invariant(index);
     }
-    if store_writes::recent_corruption(kernel).is_some() {
+    if store_writes::recent_corruption(sim).is_some() {
         return Question::Corruption;
     }
-    let is_leader = |&node: &ProcessId| {
-        let slot = kernel.topology.slot(node);
-        kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader
-    };
-    let leaders: Vec<ProcessId> = kernel.topology.nodes().filter(is_leader).collect();
+    let leaders: Vec<ProcessId> = sim.facts().claimed_leaders().nodes().collect();
     match leaders.as_slice() {
         [] if !sim.elects_leader() => Question::Decision,
         [] => Question::NoLeader,
@@ -187,13 +170,12 @@ pub fn run_question(sim: &dyn Simulation) -> Question {
 /// lost write or stale read if there is one.
 fn headline_question(words: &Words, sim: &dyn Simulation) -> Question {
     let general = run_question(sim);
-    let clients = &sim.kernel().clients;
+    let clients = sim.clients();
     let is_loss = |event: &Event| matches!(event.kind, EventKind::WriteLost { .. });
     let lost = || sim.history().events().rfind(|event| is_loss(event)).filter(|_| clients.write_counts().lost > 0);
     let stale =
         || check_linearizability(clients).stale_reads.first().and_then(|stale| clients.request(stale.read)?.completed);
-    let fenced =
-        store_writes::recent_fenced_write(sim.kernel()).filter(|write| sim.history().event(write.event).is_some());
+    let fenced = store_writes::recent_fenced_write(sim).filter(|write| sim.history().event(write.event).is_some());
     match general {
         Question::Leader(_) | Question::MultipleLeaders if let Some(write) = fenced => Question::Fenced(write.writer),
         Question::Leader(_) if reports_election(words, sim) => {
@@ -209,11 +191,9 @@ fn headline_question(words: &Words, sim: &dyn Simulation) -> Question {
 
 /// The questions that apply to a node, most relevant first.
 pub fn node_questions(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Vec<Question> {
-    let kernel = sim.kernel();
     if !node.is_node() {
         return Vec::new();
     }
-    let slot = kernel.topology.slot(node);
     let explainer = Explainer::new(words, sim);
     if !sim.elects_leader() {
         let rejection = explainer.last_rejection(node).map(|_| Question::Rejected(node));
@@ -223,12 +203,11 @@ pub fn node_questions(words: &Words, sim: &dyn Simulation, node: ProcessId) -> V
         vec![if explainer.is_leader(node) { Question::Leader(node) } else { Question::NotLeader(node) }];
     let inspection = sim.inspect(node);
     let uncommitted = inspection.log.iter().rposition(|cell| !cell.settled && cell.prefix == ' ');
-    let commits_by_quorum =
-        kernel.topology.servers == 0 && sim.requires_majority() && kernel.statuses[slot] != Status::Down;
+    let commits_by_quorum = sim.has_node_quorums() && !sim.node(node).is_down();
     if let Some(uncommitted) = uncommitted.filter(|_| commits_by_quorum) {
         questions.push(Question::NotCommitted(node, inspection.log_start + uncommitted as u64));
     }
-    if kernel.role_states[slot].role != Role::Candidate && explainer.candidacy_start(node, EventId::MAX).is_some() {
+    if sim.node(node).role() != Role::Candidate && explainer.candidacy_start(node, EventId::MAX).is_some() {
         questions.push(Question::StartedElection(node));
     }
     if explainer.last_rejection(node).is_some() {

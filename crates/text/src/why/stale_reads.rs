@@ -7,7 +7,7 @@ use conclave_engine::sim::{Event, RequestId, check_linearizability};
 
 impl<'a> Explainer<'a> {
     pub(super) fn explain_read(&mut self, response: &'a Event, read: RequestId) {
-        let clients = &self.sim.kernel().clients;
+        let clients = self.sim.clients();
         let stale = check_linearizability(clients).stale_reads.into_iter().find(|stale| stale.read == read);
         let Some(stale) = stale else { return self.trace_causes(Some(response.id)) };
         self.add_note(describe_stale_read(clients, &stale));

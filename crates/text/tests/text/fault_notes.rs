@@ -13,9 +13,9 @@ use conclave_text::{Words, format_duration, printed_span};
 pub fn settled(algorithm: Algorithm) -> (Player, ProcessId, Vec<ProcessId>) {
     let mut player = Player::new(Recording::new(Scenario::default_view(algorithm))).expect("a valid scenario");
     player.advance(10 * SECOND);
-    let kernel = player.sim().kernel();
-    let leader = kernel.resolve(Target::Leader).expect("a leader");
-    let others = kernel.topology.nodes().filter(|&node| node != leader).collect();
+    let sim = player.sim();
+    let leader = sim.leader().expect("a leader");
+    let others = sim.topology().nodes().filter(|&node| node != leader).collect();
     (player, leader, others)
 }
 
@@ -82,14 +82,14 @@ fn the_failover_takes_as_long_as_the_outage() {
             assert!(!details(&player).contains("failover"), "{}", details(&player));
             player.apply_action(Fault::Drift(Target::Process(others[0]), 1));
             player.advance(300 * MILLISECOND);
-            let (fault_at, tenures) = (player.now(), player.sim().kernel().metrics.tenures.len());
+            let fault_at = player.now();
+            let tenures = player.sim().facts().tenures().len();
             player.apply_action(fault(Target::Process(leader)));
-            while player.sim().kernel().metrics.tenures.len() == tenures
-                || player.sim().facts().availability.outages.is_ongoing()
+            while player.sim().facts().tenures().len() == tenures || player.sim().facts().outage_periods().is_ongoing()
             {
                 player.step();
             }
-            let outage = *player.sim().facts().availability.outages.all().last().expect("the first election");
+            let outage = *player.sim().facts().outage_periods().all().last().expect("the first election");
             if outage.from < fault_at {
                 assert!(!details(&player).contains("failover"), "the old leader still leads: {}", details(&player));
                 continue;
@@ -116,7 +116,7 @@ fn a_restart_is_reported() {
 fn no_successor_is_promised_while_the_service_is_down() {
     for algorithm in Algorithm::all().filter(|&algorithm| Scenario::new(algorithm).topology().servers > 0) {
         let (mut player, ..) = settled(algorithm);
-        for server in 1..=player.sim().kernel().topology.servers {
+        for server in 1..=player.sim().topology().servers {
             player.apply_action(Fault::Crash(Target::Process(ProcessId::Server(server))));
         }
         player.apply_action(Fault::Crash(Target::Leader));

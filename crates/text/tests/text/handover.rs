@@ -13,14 +13,14 @@ fn fail_over(protocol: &str, fault: fn(Target) -> Fault) -> (ProcessId, ProcessI
         .open_with_history(DEFAULT_CAPACITY)
         .expect("valid scenario");
     sim.run_until(5 * SECOND);
-    let old = sim.kernel().resolve(Target::Leader).expect("a leader");
+    let old = sim.leader().expect("a leader");
     sim.inject(Initiator::User, &fault(Target::Leader));
     let mut details = Vec::new();
     loop {
         assert!(sim.now() < 60 * SECOND, "{protocol}: no successor");
         sim.step();
         details.push(headline(&Words::for_algorithm(protocol), sim.as_ref()).details);
-        let latest = sim.kernel().metrics.tenures.last().expect("a tenure").process;
+        let latest = sim.facts().tenures().last().expect("a tenure").process;
         if latest != old {
             details.dedup();
             return (old, latest, details);

@@ -23,7 +23,7 @@ fn raft_headline(sim: &dyn Simulation) -> Headline {
 }
 
 fn leader(sim: &dyn Simulation) -> Option<ProcessId> {
-    sim.kernel().resolve(Target::Leader)
+    sim.leader()
 }
 
 /// Runs until there is a leader, then long enough for the followers to hear from it.
@@ -46,7 +46,7 @@ fn initial_headline_names_the_first_node_to_time_out() {
 #[test]
 fn election_headline_shows_the_vote_count() {
     let mut sim = raft(5);
-    while sim.kernel().resolve(Target::Candidate).is_none() {
+    while sim.resolve(Target::Candidate).is_none() {
         sim.step();
     }
     let actual = raft_headline(sim.as_ref());
@@ -78,7 +78,7 @@ fn leader_crash_is_reported_before_followers_notice() {
 fn leader_without_a_quorum_is_reported() {
     let mut sim = raft(5);
     let leader = wait_for_leader(sim.as_mut());
-    let others: Vec<ProcessId> = sim.kernel().topology.nodes().filter(|&node| node != leader).take(3).collect();
+    let others: Vec<ProcessId> = sim.topology().nodes().filter(|&node| node != leader).take(3).collect();
     for other in others {
         sim.inject(Initiator::User, &Fault::Crash(Target::Process(other)));
     }
@@ -96,7 +96,7 @@ fn two_leaders_headline_says_which_one_has_a_quorum() {
     let mut sim = raft(5);
     let old = wait_for_leader(sim.as_mut());
     sim.inject(Initiator::User, &Fault::Isolate(Target::Process(old)));
-    while !sim.kernel().metrics.has_multiple_leaders() {
+    while !sim.facts().has_rival_claims() {
         sim.step();
     }
     let new = leader(sim.as_ref()).expect("a newer leader");
@@ -127,12 +127,12 @@ fn resumed_leader_is_not_reported_as_writing_until_it_writes() {
 fn isolated_candidate_does_not_displace_the_leader_headline() {
     let mut sim = raft(5);
     let leader = wait_for_leader(sim.as_mut());
-    let isolated = sim.kernel().topology.nodes().find(|&node| node != leader).expect("a follower");
+    let isolated = sim.topology().nodes().find(|&node| node != leader).expect("a follower");
     sim.inject(Initiator::User, &Fault::Isolate(Target::Process(isolated)));
     sim.run_until(sim.now() + SECOND);
     let actual = raft_headline(sim.as_ref());
     assert!(actual.title.starts_with(&format!("{leader} is the leader in term ")), "{}", actual.title);
-    let term = sim.kernel().role_states[sim.kernel().topology.slot(isolated)].term.expect("a term");
+    let term = sim.node(isolated).term().expect("a term");
     assert!(
         actual
             .details
@@ -181,7 +181,7 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
     let mut scenario = BuiltinScenario::by_id("raft-paused-leader").expect("known built-in scenario").scenario();
     scenario.store.fencing = FencingMode::Off;
     let mut player = Player::new(Recording::new(scenario)).expect("valid scenario");
-    let damaged_at = |player: &Player| player.sim().kernel().store.last_corruption.map(|worst| worst.at);
+    let damaged_at = |player: &Player| player.sim().store().last_corruption.map(|worst| worst.at);
     while damaged_at(&player).is_none() {
         player.step();
     }
@@ -197,7 +197,7 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
     // Old damage does not become the headline again when there are two leaders again.
     player.apply_action(Fault::ChangeSetting(SettingScope::Store, 0, Value::Choice(FencingMode::On as u8)));
     player.apply_action(Fault::Isolate(Target::Leader));
-    while !player.sim().kernel().metrics.has_multiple_leaders() {
+    while !player.sim().facts().has_rival_claims() {
         player.step();
     }
     let again = raft_headline(player.sim());
@@ -213,12 +213,12 @@ fn the_rejected_sale_of_a_free_seat_is_the_headline_and_then_a_note() {
     player.advance(5 * SECOND);
     player.apply_action(Fault::Partition(vec![Vec::new(), vec![Target::Leader]]));
     let details = |player: &Player| raft_headline(player.sim()).details;
-    while player.sim().kernel().store.stats.rejected == 0 {
+    while player.sim().store().stats.rejected == 0 {
         player.step();
     }
     assert_eq!(raft_headline(player.sim()).title, "Fencing stopped the stale write");
     assert!(details(&player).contains("was still free"), "{}", details(&player));
-    while player.sim().kernel().metrics.has_multiple_leaders() {
+    while player.sim().facts().has_rival_claims() {
         player.step();
     }
     assert!(raft_headline(player.sim()).title.contains("is the leader"));
@@ -234,7 +234,7 @@ fn two_minority_leaders_are_both_reported_without_a_quorum() {
     let mut sim = raft(5);
     let old = wait_for_leader(sim.as_mut());
     sim.inject(Initiator::User, &Fault::Isolate(Target::Process(old)));
-    while !sim.kernel().metrics.has_multiple_leaders() {
+    while !sim.facts().has_rival_claims() {
         sim.step();
     }
     sim.inject(Initiator::User, &Fault::Isolate(Target::Leader));
@@ -262,14 +262,13 @@ fn split_vote_is_reported_only_when_no_candidate_can_win() {
             let actual = raft_headline(sim.as_ref());
             if let Some(term) = actual.title.strip_prefix("Split vote in ") {
                 seen = true;
-                let reign = sim.kernel().role_states.iter().filter_map(|role_state| role_state.term).max();
+                let reign = sim.facts().highest_term();
                 assert_eq!(Some(term.to_owned()), reign.map(|term| format!("term {term}")));
                 let deadline = sim.now() + 400 * MILLISECOND;
                 while sim.now() < deadline && leader(sim.as_ref()).is_none() {
                     sim.step();
                 }
-                let winning_term =
-                    leader(sim.as_ref()).map(|node| sim.kernel().role_states[usize::from(node.number()) - 1].term);
+                let winning_term = leader(sim.as_ref()).map(|node| sim.node(node).term());
                 assert_ne!(winning_term, Some(reign), "seed {seed}: a node won the term that was reported as split");
                 break;
             }

@@ -35,11 +35,7 @@ fn every_algorithm_meets_the_fault_in_the_same_state() {
         let stats = ComparisonStats::new(player.sim(), &scenario, Some(question));
         assert_eq!((stats.leaders, stats.timeout), (Question::FIRST_LEADER.into(), Some(SECOND)), "{name:?}");
         assert_eq!((stats.unavailable, stats.two_leaders, stats.election_messages), (0, 0, 0), "{name:?}");
-        assert_eq!(
-            (stats.is_fenced, player.sim().kernel().store.stats.accepted),
-            (question.is_fenced(), 1),
-            "{name:?}"
-        );
+        assert_eq!((stats.is_fenced, player.sim().store().stats.accepted), (question.is_fenced(), 1), "{name:?}");
         assert!(Condition::Working(1).holds(player.sim(), 0), "{name:?} is between its check and its write");
         assert_eq!(scenario.config_warning(), None, "{name:?}");
     }

@@ -13,7 +13,7 @@ fn cluster(id: &str) -> (Player, ProcessId, Vec<ProcessId>) {
 /// Plays until `leader` steps down. The headline must then give `reason` until there is a working leader again.
 #[track_caller]
 fn assert_steps_down(player: &mut Player, leader: ProcessId, reason: &str) {
-    while player.sim().kernel().leaders().contains(leader) {
+    while player.sim().facts().acting_leaders().contains(leader) {
         assert!(player.now() < 2 * MINUTE, "{leader} still leads");
         player.step();
     }
@@ -23,7 +23,7 @@ fn assert_steps_down(player: &mut Player, leader: ProcessId, reason: &str) {
     assert!(lines.contains(&format!("{leader} steps down: {reason}")), "{lines}");
     loop {
         assert!(details(player).starts_with(&format!("{leader} stepped down: {reason}")), "{}", details(player));
-        if !player.sim().facts().availability.outages.is_ongoing() {
+        if !player.sim().facts().outage_periods().is_ongoing() {
             return;
         }
         assert!(player.now() < 2 * MINUTE, "no new leader");

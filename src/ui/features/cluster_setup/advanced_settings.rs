@@ -11,8 +11,8 @@ use crate::ui::session::setup_changes::start_run;
 use crate::ui::widgets::dialog::Dialog;
 use conclave_engine::protocols::upstream_name;
 use conclave_engine::sim::{
-    Fault, Field, FieldKind, HOUR, Job, MILLISECOND, Micros, NetworkConfig, PauseConfig, ProcessId, SECOND,
-    SettingScope, Settings, Simulation, StoreConfig, Value, WorkloadConfig,
+    Fault, Field, FieldKind, HOUR, MILLISECOND, Micros, NetworkConfig, PauseConfig, ProcessId, SECOND, SettingScope,
+    Settings, Simulation, StoreConfig, Value, WorkloadConfig,
 };
 use conclave_formats::{Setup, parse_setting_input};
 use conclave_text::{format_setting, t};
@@ -109,7 +109,7 @@ fn restart_with_settings(session: Session, changes: Vec<SettingChange>) {
 /// Selects whether the protocol settings apply to all nodes or to one.
 #[component]
 fn ScopeSelect(session: Session, scope: RwSignal<SettingScope>) -> impl IntoView {
-    let nodes = session.with_sim(|sim| sim.kernel().topology.nodes().collect::<Vec<ProcessId>>());
+    let nodes = session.with_sim(|sim| sim.topology().nodes().collect::<Vec<ProcessId>>());
     let on_change = move |event| {
         let process = event_target_value(&event).parse().ok().map(ProcessId::Node);
         scope.set(process.map_or(SettingScope::Protocol, SettingScope::Node));
@@ -150,21 +150,10 @@ fn fields_in_scope(sim: &dyn Simulation, scope: SettingScope) -> &'static [Field
         SettingScope::Network => NetworkConfig::FIELDS,
         SettingScope::Pauses => PauseConfig::FIELDS,
         // The workload type (the first field) is part of the setup and has its own control.
-        SettingScope::Workload | SettingScope::Store if sim.kernel().workload.job == Job::None => &[],
+        SettingScope::Workload | SettingScope::Store if !sim.has_workload() => &[],
         SettingScope::Workload => &WorkloadConfig::FIELDS[1..],
         SettingScope::Store => StoreConfig::FIELDS,
         _ => sim.setting_fields(),
-    }
-}
-
-fn current_value(sim: &dyn Simulation, scope: SettingScope, key: u8) -> Value {
-    match scope {
-        SettingScope::Network => sim.kernel().network.config.value(key),
-        SettingScope::Pauses => sim.kernel().pauses.value(key),
-        SettingScope::Workload => sim.kernel().workload.value(key),
-        SettingScope::Store => sim.kernel().store.config.value(key),
-        SettingScope::Node(process) => sim.setting(process, key),
-        _ => sim.setting(ProcessId::Node(1), key),
     }
 }
 
@@ -174,7 +163,7 @@ fn SettingRow(session: Session, scope: SettingScope, field: &'static Field) -> i
     let name = words.name("setting", field.id);
     let hint = words.find(&format!("setting.{}.hint", field.id));
     let is_per_node = scope == SettingScope::Protocol && PER_NODE_SETTINGS.contains(&field.id);
-    let value = Memo::new(move |_| session.with_sim_tracked(|sim| current_value(sim, scope, field.key)));
+    let value = Memo::new(move |_| session.with_sim_tracked(|sim| sim.setting_in(scope, field.key)));
     let is_play = can_restart();
     let apply = move |value: Value| match field.accepts_input(value) {
         true if RESTART_SETTINGS.contains(&field.id) => {

@@ -9,7 +9,8 @@ use leptos::prelude::*;
 pub type TimingCheck = Option<(Timing, Option<String>)>;
 
 pub fn check_timing(sim: &dyn Simulation) -> TimingCheck {
-    let (timing, nodes) = (Timing::of(sim)?, || sim.kernel().topology.nodes());
+    let timing = Timing::of(sim)?;
+    let nodes = || sim.topology().nodes();
     let has_timing = |node| Timing::of_node(sim, node) == Some(timing);
     let node = nodes().find(|&node| has_timing(node)).filter(|_| !nodes().all(has_timing));
     Some((timing, node.map(|node| with_names(sim, node.to_string()))))

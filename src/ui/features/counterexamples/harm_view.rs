@@ -2,7 +2,7 @@
 
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use conclave_engine::sim::{ProcessId, Simulation, Status, WorkerStage};
+use conclave_engine::sim::{Node, Simulation, Status, WorkerStage};
 use conclave_formats::counterexample::HarmView;
 use conclave_text::{Words, role_title, t, with_names};
 use leptos::prelude::*;
@@ -45,34 +45,32 @@ fn render_columns(columns: Vec<Column>) -> impl IntoView {
 
 /// The nodes' roles, with their accepted values or fencing tokens. Omits columns that are empty for every node.
 fn node_columns(words: &Words, sim: &dyn Simulation, kind: HarmView) -> Vec<Column> {
-    let kernel = sim.kernel();
-    let column = |heading: &str, cell: &dyn Fn(ProcessId, usize) -> Option<String>| {
-        let cells = kernel.topology.nodes().map(|node| cell(node, kernel.topology.slot(node)).unwrap_or_default());
+    let column = |heading: &str, cell: &dyn Fn(Node) -> Option<String>| {
+        let cells = sim.nodes().map(|node| cell(node).unwrap_or_default());
         (heading.to_owned(), cells.map(|text| with_names(sim, text)).collect::<Vec<_>>())
     };
-    let state = |_, slot: usize| {
-        let role = role_title(words, &kernel.role_states[slot]);
-        Some(match kernel.statuses[slot] {
+    let state = |node: Node| {
+        let role = role_title(words, &node.role_state());
+        Some(match node.status() {
             Status::Down => t!("panel-crashed").into(),
             Status::Paused => t!("panel-paused", role),
             Status::Up => role,
         })
     };
-    let store_verdict = |_, slot: usize| match kernel.workers[slot].stage {
+    let store_verdict = |node: Node| match node.work().stage() {
         WorkerStage::Idle | WorkerStage::RaisingFence => None,
         WorkerStage::Fenced => Some(t!("counterexample-token-rejected").into()),
         _ => Some(t!("counterexample-token-accepted").into()),
     };
     let mut columns = vec![
-        column(t!("panel-column-node"), &|node, _| Some(node.to_string())),
+        column(t!("panel-column-node"), &|node| Some(node.id().to_string())),
         column(t!("panel-column-state"), &state),
     ];
     if kind == HarmView::Store {
-        columns
-            .push(column(t!("counterexample-column-token"), &|_, slot| Some(kernel.workers[slot].token?.to_string())));
+        columns.push(column(t!("counterexample-column-token"), &|node| Some(node.work().token()?.to_string())));
         columns.push(column(t!("counterexample-column-store"), &store_verdict));
     } else {
-        let accepted = |node, _| Some(sim.inspect(node).acceptor?.stored_acceptances);
+        let accepted = |node: Node| Some(sim.inspect(node.id()).acceptor?.stored_acceptances);
         columns.push(column(t!("counterexample-column-accepted"), &accepted));
     }
     columns.retain(|(_, cells)| cells.iter().any(|cell| !cell.is_empty()));

@@ -56,7 +56,7 @@ impl FaultButton {
 }
 
 pub fn has_cut_link(session: Session) -> bool {
-    session.with_sim(|sim| sim.kernel().network.cut_count > 0)
+    session.with_sim(|sim| sim.network().cut_count > 0)
 }
 
 fn node_button_state(session: Session, action: ButtonAction) -> ButtonState {

@@ -67,7 +67,7 @@ impl LinkAction {
 
 /// Every pair of processes, excluding the store, with the lower ID first.
 pub fn all_links(sim: &dyn Simulation) -> Vec<(ProcessId, ProcessId)> {
-    let all: Vec<ProcessId> = sim.kernel().topology.all().filter(|&process| process != ProcessId::Store).collect();
+    let all: Vec<ProcessId> = sim.topology().processes().collect();
     all.iter().enumerate().flat_map(|(index, &a)| all[index + 1..].iter().map(move |&b| (a, b))).collect()
 }
 
@@ -78,7 +78,7 @@ pub fn describe_link(sim: &dyn Simulation, a: ProcessId, b: ProcessId) -> String
 
 /// The cuts, latency and loss that set a link apart. `None` if it is healthy.
 pub fn describe_faults(sim: &dyn Simulation, a: ProcessId, b: ProcessId) -> Option<String> {
-    let network = &sim.kernel().network;
+    let network = sim.network();
     let mut states = Vec::new();
     match (network.is_cut(a, b), network.is_cut(b, a)) {
         (true, true) => states.push(t!("faults-link-state-cut").to_owned()),

@@ -2,7 +2,7 @@
 
 use crate::ui::features::counterexamples::dialog_state::RulesDialogState;
 use crate::ui::session::Session;
-use conclave_engine::sim::{Fault, MembershipChange, NodeSet, ProcessId, Simulation, Status, Target};
+use conclave_engine::sim::{Fault, MembershipChange, NodeSet, ProcessId, Simulation, Target};
 use conclave_text::messages::fault_controls;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -22,9 +22,8 @@ pub fn membership_changes(session: Session, process: ProcessId) -> Vec<(String, 
 /// The membership changes that apply to `process`, as (label, fault) pairs. With `may_leave`, nodes can be removed
 /// entirely, and survivors can force a reconfiguration after losing quorum.
 fn available_changes(sim: &dyn Simulation, process: ProcessId, may_leave: bool) -> Vec<(String, Fault)> {
-    let kernel = sim.kernel();
-    let members = kernel.members;
-    let is_up = |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == Status::Up;
+    let members = sim.members();
+    let is_up = |node: &ProcessId| sim.node(*node).is_up();
     let steps: &[MembershipChange] = match process {
         _ if members.may_vote(process) => &[MembershipChange::Remove],
         _ if members.learners.contains(process) && may_leave => &[MembershipChange::Promote, MembershipChange::Remove],
@@ -38,7 +37,7 @@ fn available_changes(sim: &dyn Simulation, process: ProcessId, may_leave: bool) 
     let to_change = |&step| (label(step).into(), Fault::ChangeMember(step, Target::Process(process), Target::Leader));
     let mut changes: Vec<(String, Fault)> = steps.iter().map(to_change).collect();
     // Offer to replace a voter through joint consensus: one that is not up, or else the last non-leader.
-    let leader = kernel.resolve(Target::Leader);
+    let leader = sim.leader();
     let others = || members.voters.nodes().filter(|&node| Some(node) != leader);
     if !members.may_vote(process)
         && let Some(replaced) = others().find(|node| !is_up(node)).or_else(|| others().last())

@@ -3,7 +3,7 @@
 use crate::ui::session::Session;
 use crate::ui::widgets::menu::item;
 use conclave_engine::sim::network::message::ABSENT;
-use conclave_engine::sim::{Fault, Flight, FlightState, MILLISECOND, MessageId, MessageSelector, Simulation};
+use conclave_engine::sim::{Fault, Flight, MILLISECOND, MessageId, MessageSelector, Simulation};
 use conclave_text::{Words, format_field_value, message_kind, sentence_case, t};
 use leptos::prelude::*;
 
@@ -50,9 +50,7 @@ pub fn step_by_step_item(session: Session) -> Option<AnyView> {
 
 /// Looks up a message that is pending or was recently lost.
 pub fn find_message(sim: &dyn Simulation, id: MessageId) -> Option<Flight> {
-    let kernel = sim.kernel();
-    let pending = kernel.flights.iter().filter(|flight| flight.state != FlightState::Free);
-    pending.chain(kernel.recently_lost.iter()).find(|flight| flight.message.id() == id).copied()
+    sim.undelivered_and_lost_messages().find(|flight| flight.message.id() == id).copied()
 }
 
 /// The name and the value of each field of a message.
@@ -66,7 +64,7 @@ pub fn message_fields(words: &Words, sim: &dyn Simulation, flight: &Flight) -> V
         let value = match (field, number) {
             ("granted" | "success" | "force", 0) => t!("faults-message-no").into(),
             ("granted" | "success" | "force", 1) => t!("faults-message-yes").into(),
-            ("candidate" | "leader", _) => sim.kernel().labels.ids.of_number(number).to_string(),
+            ("candidate" | "leader", _) => sim.labels().ids.of_number(number).to_string(),
             _ => format_field_value(kind, field, number),
         };
         (sentence_case(&words.name("field", field)), value)

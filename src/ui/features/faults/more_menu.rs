@@ -12,7 +12,6 @@ use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::menu::{ButtonMenu, dialog_item, disabled_item, item, section, submenu};
 use crate::ui::widgets::menu_button::Menu;
-use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{ProcessId, Status};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -34,8 +33,7 @@ fn more_sections(session: Session) -> impl IntoView {
 
 /// The two most common actions on `process` that the action bar lacks, and a submenu with the others.
 fn grouped_node_items(session: Session, process: ProcessId) -> Vec<AnyView> {
-    let is_leader =
-        session.with_sim(|sim| sim.kernel().role_states[sim.kernel().topology.slot(process)].role == Role::Leader);
+    let is_leader = session.with_sim(|sim| sim.node(process).is_leader());
     let takes_writes = is_leader || !session.elects_leader();
     let common =
         [ButtonAction::IsolateOrRejoin, if takes_writes { ButtonAction::Write } else { ButtonAction::TimeOutNow }];
@@ -60,9 +58,9 @@ fn cluster_items(session: Session, target: Option<ProcessId>) -> Vec<AnyView> {
         };
         (Some(process) != target).then(|| action_item(session, action, process, true, Session::apply_button_action))
     };
-    let topology = session.with_sim(|sim| sim.kernel().topology);
+    let topology = session.with_sim(|sim| sim.topology());
     let mut items = Vec::from_iter(submenu(t!("menu-recover"), topology.all().filter_map(recovery).collect()));
-    let regions = session.with_sim(|sim| sim.kernel().labels.regions.clone());
+    let regions = session.with_sim(|sim| sim.labels().regions.clone());
     items.extend(submenu(
         t!("cluster-regions"),
         regions.iter().flat_map(|region| region_items(session, region, Session::apply_button_action)).collect(),

@@ -4,8 +4,8 @@ use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::suggestion::next_suggestion;
 use conclave_engine::sim::faults::descriptions::{self, ACTIONS, ButtonCondition};
-use conclave_engine::sim::{DiskConfig, Fault, Job, ProcessId, ShortText, Simulation, Status, Target};
-use conclave_learn::suggestion::{Suggestion, adapt_for_store, replaced_leader};
+use conclave_engine::sim::{DiskConfig, Fault, Node, ProcessId, ShortText, Simulation, Status, Target};
+use conclave_learn::suggestion::{Suggestion, adapt_for_store};
 use conclave_state::selection::Selection;
 use conclave_text::{Words, fill_template, t, with_names};
 use leptos::prelude::*;
@@ -108,15 +108,14 @@ impl ButtonAction {
         let leader = session.leader();
         let needs_recovery = leader.is_none() || untrack(|| next_suggestion(session)) == Suggestion::Restart;
         session.with_sim(|sim| {
-            let kernel = sim.kernel();
             let first =
-                |status| kernel.topology.all().find(|&node| needs_recovery && status_of(sim, node) == Some(status));
+                |status| sim.topology().all().find(|&node| needs_recovery && status_of(sim, node) == Some(status));
             let waiting = match self {
                 ButtonAction::CrashOrRestart => first(Status::Down),
                 ButtonAction::PauseOrResume => paused_stale_leader(sim).or_else(|| first(Status::Paused)),
                 ButtonAction::Write if !sim.elects_leader() => {
                     let is_idle = |node| sim.inspect(node).acceptor.is_some_and(|acceptor| acceptor.wants.is_none());
-                    kernel.topology.nodes().find(|&node| status_of(sim, node) == Some(Status::Up) && is_idle(node))
+                    sim.topology().nodes().find(|&node| status_of(sim, node) == Some(Status::Up) && is_idle(node))
                 }
                 _ => return leader,
             };
@@ -152,7 +151,7 @@ impl ButtonAction {
         match target.map_or(fault.clone(), |process| fault.with_target(Target::Process(process))) {
             Fault::Write(_, via) => Fault::Write(next_write_value(sim), via),
             Fault::Read(_, via) => Fault::Read(ShortText::new("x").unwrap_or_default(), via),
-            fault if sim.kernel().workload.job != Job::None => adapt_for_store(fault),
+            fault if sim.has_workload() => adapt_for_store(fault),
             fault => fault,
         }
     }
@@ -160,52 +159,44 @@ impl ButtonAction {
 
 fn meets_condition(sim: &dyn Simulation, process: ProcessId, condition: ButtonCondition) -> bool {
     // A button can briefly outlive its node.
-    if !sim.kernel().topology.contains(process) {
-        return false;
-    }
-    let slot = sim.kernel().topology.slot(process);
-    let status = sim.kernel().statuses[slot];
+    let Some(node) = sim.find_node(process) else { return false };
+    let status = node.status();
     match condition {
         ButtonCondition::Always => true,
         ButtonCondition::Up => status == Status::Up,
         ButtonCondition::Paused => status == Status::Paused,
         ButtonCondition::Down => status == Status::Down,
         ButtonCondition::Alive => status != Status::Down,
-        ButtonCondition::CustomDisk => sim.kernel().runtimes[slot].disk != DiskConfig::default(),
+        ButtonCondition::CustomDisk => node.disk().config != DiskConfig::default(),
         ButtonCondition::Isolated => is_isolated(sim, process),
     }
 }
 
 /// `None` if the cluster has no such process.
 pub fn status_of(sim: &dyn Simulation, process: ProcessId) -> Option<Status> {
-    let kernel = sim.kernel();
-    kernel.topology.contains(process).then(|| kernel.statuses[kernel.topology.slot(process)])
+    sim.find_node(process).map(Node::status)
 }
 
 /// A paused leader that has been replaced without knowing it.
 fn paused_stale_leader(sim: &dyn Simulation) -> Option<ProcessId> {
-    let kernel = sim.kernel();
-    kernel.resolve(Target::OldLeader).filter(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Paused)
+    sim.resolve(Target::OldLeader).filter(|&node| sim.node(node).is_paused())
 }
 
 /// Whether the links between `process` and all other nodes are cut in both directions.
 pub fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
-    let network = &sim.kernel().network;
-    let mut others = sim.kernel().topology.nodes().filter(|&other| other != process).peekable();
-    others.peek().is_some() && others.all(|other| network.is_cut(process, other) && network.is_cut(other, process))
+    sim.network().separates(process, sim.topology().nodes())
 }
 
 /// A distinct value for each write: `x1`, `x2` and so on.
 fn next_write_value(sim: &dyn Simulation) -> ShortText {
-    let number = sim.kernel().clients.count() + 1;
+    let number = sim.clients().count() + 1;
     ShortText::new(&format!("x{number}")).unwrap_or_default()
 }
 
 /// The button action that carries out a suggested next step, and the node it targets. `None` if no button does.
 pub fn action_for(suggestion: Suggestion, sim: &dyn Simulation) -> Option<(ButtonAction, Option<ProcessId>)> {
-    let kernel = sim.kernel();
-    let leader = kernel.resolve(Target::Leader);
-    let first = |status| kernel.topology.nodes().find(|&node| kernel.statuses[kernel.topology.slot(node)] == status);
+    let leader = sim.leader();
+    let first = |status| sim.topology().nodes().find(|&node| sim.node(node).status() == status);
     match suggestion {
         Suggestion::Crash => Some((ButtonAction::CrashOrRestart, leader)),
         Suggestion::Restart => match first(Status::Down) {
@@ -215,7 +206,7 @@ pub fn action_for(suggestion: Suggestion, sim: &dyn Simulation) -> Option<(Butto
         Suggestion::Partition => Some((ButtonAction::IsolateOrRejoin, leader)),
         Suggestion::Heal => Some((ButtonAction::Heal, None)),
         Suggestion::Pause | Suggestion::Resume | Suggestion::ResumeAndRetry => {
-            Some((ButtonAction::PauseOrResume, replaced_leader(sim).or(leader)))
+            Some((ButtonAction::PauseOrResume, sim.facts().earliest_rival().or(leader)))
         }
         _ => None,
     }

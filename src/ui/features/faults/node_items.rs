@@ -4,7 +4,6 @@ use super::membership::membership_changes;
 use super::node_actions::{Apply, ButtonAction};
 use crate::ui::session::Session;
 use crate::ui::widgets::menu::{disabled_item, item};
-use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Fault, ProcessId, Target};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -34,10 +33,8 @@ pub(super) fn action_item(
 
 /// Everything that can be done to `process`, apart from the `omitted` actions.
 pub(super) fn node_items(session: Session, process: ProcessId, omitted: &[ButtonAction], apply: Apply) -> Vec<AnyView> {
-    let (is_leader, may_lead) = session.with_sim(|sim| {
-        let kernel = sim.kernel();
-        (kernel.role_states[kernel.topology.slot(process)].role == Role::Leader, kernel.members.may_vote(process))
-    });
+    let (is_leader, may_lead) =
+        session.with_sim(|sim| (sim.node(process).is_leader(), sim.members().may_vote(process)));
     let is_follower = process.is_node() && !is_leader;
     let has_agent = process.is_node() && session.with_sim(|sim| sim.replication().is_some());
     let is_offered = |&action: &ButtonAction| {

@@ -7,7 +7,7 @@ use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::browser::scope::scoped;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use conclave_engine::sim::{Job, ProcessId};
+use conclave_engine::sim::ProcessId;
 use conclave_render::picture::{Gesture, StoreReach};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -20,7 +20,7 @@ pub fn start_partition(session: Session, overlays: Overlays) {
     let first = session.target().unwrap_or(ProcessId::Node(1));
     session.select(None);
     overlays.partition.set(Some(vec![first]));
-    focus_after_render(format!(".stage [data-slot=\"{}\"]", session.with_sim(|sim| sim.kernel().topology.slot(first))));
+    focus_after_render(format!(".stage [data-slot=\"{}\"]", session.with_sim(|sim| sim.topology().slot(first))));
 }
 
 pub fn end_partition(overlays: Overlays) {
@@ -52,7 +52,7 @@ fn PartitionBar(session: Session) -> impl IntoView {
     session.announcer().announce(t!("partition-choose"));
     let overlays = Overlays::from_context();
     let side = move || overlays.partition.get().unwrap_or_default();
-    let (topology, has_store) = session.with_sim(|sim| (sim.kernel().topology, sim.kernel().workload.job != Job::None));
+    let (topology, has_store) = session.with_sim(|sim| (sim.topology(), sim.has_workload()));
     let is_valid = move || (1..topology.process_count()).contains(&side().len());
     let store = StoredValue::new(StoreReach::Both);
     let on_cut = move |_| {

@@ -32,7 +32,7 @@ impl Draft {
 pub fn ProposalDialog(session: Session, open: RwSignal<bool>) -> impl IntoView {
     let form = move || {
         let node = ButtonAction::Write.target(session).unwrap_or(ProcessId::Node(1));
-        let is_first = session.with_sim(|sim| sim.kernel().clients.count() == 0);
+        let is_first = session.with_sim(|sim| sim.clients().count() == 0);
         let example = if is_first { t!("propose-first-example") } else { t!("propose-second-example") };
         let draft = Draft::new((node, example.into()));
         let acceptor = session.with_sim(|sim| sim.inspect(ProcessId::Node(1)).acceptor);
@@ -105,7 +105,7 @@ fn previous_duel(session: Session) -> [(ProcessId, String); 2] {
 }
 
 fn fields(session: Session, draft: Draft, label: &'static str, has_focus: bool) -> AnyView {
-    let nodes: Vec<ProcessId> = session.with_sim(|sim| sim.kernel().topology.nodes().collect());
+    let nodes: Vec<ProcessId> = session.with_sim(|sim| sim.topology().nodes().collect());
     let option = move |node: ProcessId| {
         let (name, is_selected) = (session.with_names(node.to_string()), node == draft.node.get_untracked());
         view! { <option value=node.number().to_string() selected=is_selected>{name}</option> }

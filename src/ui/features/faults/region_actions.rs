@@ -14,11 +14,11 @@ pub(super) fn region_items(session: Session, region: &Region, apply: Apply) -> V
 
 /// Crash or Restart, and Isolate or Reconnect, each with its label.
 fn region_actions(words: &Words, sim: &dyn Simulation, region: &Region) -> [(String, Fault); 2] {
-    let (kernel, target) = (sim.kernel(), Target::Region(region.nodes));
-    let (is_down, is_isolated) = (kernel.is_region_down(region), kernel.is_region_cut_off(region));
+    let target = Target::Region(region.nodes);
+    let state = sim.region(region);
     let actions = [
-        if is_down { ("restart", Fault::Restart(target)) } else { ("crash", Fault::Crash(target)) },
-        if is_isolated { ("rejoin", Fault::Rejoin(target)) } else { ("isolate", Fault::Isolate(target)) },
+        if state.is_down { ("restart", Fault::Restart(target)) } else { ("crash", Fault::Crash(target)) },
+        if state.is_cut_off { ("rejoin", Fault::Rejoin(target)) } else { ("isolate", Fault::Isolate(target)) },
     ];
     actions.map(|(id, fault)| {
         let template = words.find(&format!("button.{id}.whom")).unwrap_or_default();

@@ -12,7 +12,6 @@ use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::stage_menu::{MenuSubject, StageMenu, Trigger};
 use crate::ui::session::Session;
 use crate::ui::widgets::menu::{Anchor, Popup, item, section, submenu};
-use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{Fault, FlightState, MessageId, ProcessId, Simulation, Status, Target};
 use conclave_render::picture::{Gesture, LineKind, LineTarget, connected_groups};
 use conclave_text::t;
@@ -43,7 +42,7 @@ fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
         MenuSubject::Line(line) => (line_title(session, &line), line_items(session, &line)),
         MenuSubject::Message(id, name) => (name.clone(), message_items(session, id, &name)?),
         MenuSubject::Region(nodes) => {
-            let region = session.with_sim(|sim| sim.kernel().labels.region_with(nodes).cloned())?;
+            let region = session.with_sim(|sim| sim.labels().region_with(nodes).cloned())?;
             (region.name.clone(), (region_items(session, &region, Session::apply_stage_action), Vec::new()))
         }
     };
@@ -122,9 +121,9 @@ fn process_items(session: Session, process: ProcessId) -> Items {
 
 /// The most useful action on a live process after Crash and Pause.
 fn third_action(sim: &dyn Simulation, process: ProcessId) -> ButtonAction {
-    let (kernel, is_up) = (sim.kernel(), status_of(sim, process) == Some(Status::Up));
-    let is_leader = kernel.role_states[kernel.topology.slot(process)].role == Role::Leader;
-    if !is_up || is_leader || kernel.topology.servers > 0 || is_isolated(sim, process) {
+    let is_up = status_of(sim, process) == Some(Status::Up);
+    let is_leader = sim.node(process).is_leader();
+    if !is_up || is_leader || sim.has_service() || is_isolated(sim, process) {
         ButtonAction::IsolateOrRejoin
     } else if sim.elects_leader() {
         ButtonAction::TimeOutNow
@@ -170,7 +169,7 @@ fn message_items(session: Session, id: MessageId, name: &str) -> Option<Items> {
     let mut items =
         vec![view! { <dl class="message-fields">{fields.into_iter().map(field).collect_view()}</dl> }.into_any()];
     let is_stepping = session.stepping().get_untracked();
-    let must_wait = is_stepping && !session.with_sim(|sim| sim.kernel().can_arrive_next(&flight));
+    let must_wait = is_stepping && !session.with_sim(|sim| sim.can_arrive_next(&flight));
     if flight.state != FlightState::InFlight || must_wait {
         return Some((items, Vec::new()));
     }

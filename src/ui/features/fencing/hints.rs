@@ -2,7 +2,6 @@
 
 use super::switch::offered_replay;
 use crate::ui::session::Session;
-use conclave_engine::sim::FencingMode;
 use conclave_learn::fencing_replay::FencingChange;
 use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion};
 use conclave_text::t;
@@ -19,10 +18,7 @@ pub fn store_hint(session: Session, suggestion: Suggestion) -> &'static str {
 }
 
 fn replay_hint(session: Session) -> &'static str {
-    let is_fenced = session.with_sim(|sim| {
-        let config = sim.kernel().store.config;
-        config.fencing != FencingMode::Off && (sim.kernel().has_fencing_tokens || config.grants_tokens)
-    });
+    let is_fenced = session.with_sim(|sim| sim.is_store_fenced());
     match offered_replay(session) {
         Some(FencingChange::TurnOn | FencingChange::IssueTokens) if is_fenced => t!("hint-replay-too-late"),
         Some(FencingChange::TurnOn) => t!("hint-replay"),

@@ -17,7 +17,7 @@ use leptos::prelude::*;
 pub fn use_ledger_model(session: Session) -> Memo<Option<LedgerModel>> {
     Memo::new(move |_| {
         session.generation().track();
-        session.with_sim_tracked(|sim| (sim.kernel().workload.job != Job::None).then(|| LedgerModel::from_sim(sim)))
+        session.with_sim_tracked(|sim| sim.has_workload().then(|| LedgerModel::from_sim(sim)))
     })
 }
 

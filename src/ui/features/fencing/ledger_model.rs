@@ -1,9 +1,7 @@
 //! The data that the ledger displays, extracted from a simulation.
 
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::{
-    FencingMode, Job, LedgerEntry, Metrics, Micros, ProcessId, Simulation, Status, StoreConfig, WriteStats,
-};
+use conclave_engine::sim::{Job, LedgerEntry, Micros, ProcessId, Simulation, StoreConfig, WriteStats};
 use conclave_render::model::{WorkStatus, work_statuses};
 use conclave_text::messages;
 
@@ -31,24 +29,22 @@ pub struct LedgerModel {
 
 impl LedgerModel {
     pub fn from_sim(sim: &dyn Simulation) -> LedgerModel {
-        let kernel = sim.kernel();
-        let store = &kernel.store;
+        let store = sim.store();
         let config = store.config;
-        let can_fence = kernel.has_fencing_tokens || config.grants_tokens;
         let rows: Vec<LedgerEntry> = store.ledger.iter().rev().take(MAX_ROWS).copied().collect();
         LedgerModel {
-            workload: kernel.workload.job,
+            workload: sim.workload().job,
             config,
-            has_tokens: kernel.has_fencing_tokens,
+            has_tokens: sim.election_issues_tokens(),
             highest: store.highest_token,
-            work_statuses: work_statuses(kernel.workload.job, &rows),
+            work_statuses: work_statuses(sim.workload().job, &rows),
             rows,
             stats: store.stats,
             last_corruption: store.last_corruption,
-            fencing_summary: messages::store_writes::describe_fencing(store, kernel.has_fencing_tokens),
-            is_up: kernel.statuses[kernel.topology.slot(ProcessId::Store)] == Status::Up,
-            is_exposed: kernel.metrics.has_multiple_leaders() && (config.fencing == FencingMode::Off || !can_fence),
-            stale_leader: longest_stale_leader(&kernel.metrics, kernel.now),
+            fencing_summary: messages::store_writes::describe_fencing(store, sim.election_issues_tokens()),
+            is_up: sim.node(ProcessId::Store).is_up(),
+            is_exposed: sim.facts().has_rival_claims() && !sim.is_store_fenced(),
+            stale_leader: longest_stale_leader(sim),
         }
     }
 
@@ -58,8 +54,7 @@ impl LedgerModel {
     }
 }
 
-fn longest_stale_leader(metrics: &Metrics, now: Micros) -> Option<(ProcessId, Micros)> {
-    let overlaps =
-        (0..metrics.tenures.len()).map(|index| (metrics.tenure_overlap(index, now), metrics.tenures[index].process));
+fn longest_stale_leader(sim: &dyn Simulation) -> Option<(ProcessId, Micros)> {
+    let overlaps = sim.facts().stale_times().map(|(tenure, duration)| (duration, tenure.process));
     overlaps.filter(|&(duration, _)| duration > 0).max().map(|(duration, process)| (process, duration))
 }

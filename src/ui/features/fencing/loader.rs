@@ -13,7 +13,7 @@ use leptos::prelude::*;
 /// Whether leaders write to the store in this run.
 pub fn has_workload(session: Session) -> bool {
     session.generation().track();
-    session.with_sim(|sim| sim.kernel().workload.job != Job::None)
+    session.with_sim(|sim| sim.has_workload())
 }
 
 chunk! { store:

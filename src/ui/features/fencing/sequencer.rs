@@ -10,7 +10,7 @@ use leptos::prelude::*;
 #[component]
 pub fn SequencerSwitch(session: Session) -> impl IntoView {
     let key = Memo::new(move |_| sequencer_key(session));
-    let is_on = move || session.with_sim_tracked(|sim| sim.kernel().has_fencing_tokens);
+    let is_on = move || session.with_sim_tracked(|sim| sim.election_issues_tokens());
     move || {
         let key = key.get()?;
         let on_change = move |event| {

@@ -15,15 +15,13 @@ const ISSUE_TOKENS_KEY: u8 = 1;
 
 /// Toggles fencing from the current time on, as a recorded action. If the run has no tokens yet, also turns them on.
 pub fn toggle_fencing(session: Session) {
-    let (workload, config, can_fence) = session.with_sim(|sim| {
-        let kernel = sim.kernel();
-        (kernel.workload.job, kernel.store.config, kernel.has_fencing_tokens || kernel.store.config.grants_tokens)
-    });
+    let (workload, config, can_fence) =
+        session.with_sim(|sim| (sim.workload().job, sim.store().config, sim.leaders_have_tokens()));
     if workload == Job::None {
         session.show_notice(t!("store-needs-workload").into());
         return;
     }
-    let is_intact = session.with_sim(|sim| sim.kernel().store.stats.corrupted == 0);
+    let is_intact = session.with_sim(|sim| sim.store().stats.corrupted == 0);
     if !can_fence {
         match sequencer_key(session) {
             Some(key) => session.apply_action(Fault::ChangeSetting(SettingScope::Protocol, key, Value::Bool(true))),
@@ -60,7 +58,7 @@ pub fn set_issues_tokens(session: Session, on: bool) {
 
 /// The replay with different fencing that suits the run so far. Subscribes the caller to changes of the run.
 pub fn offered_replay(session: Session) -> Option<FencingChange> {
-    let stats = session.with_sim_tracked(|sim| sim.kernel().store.stats);
+    let stats = session.with_sim_tracked(|sim| sim.store().stats);
     session.with_recording(|recording, _| FencingChange::offered(recording, &stats))
 }
 

@@ -5,7 +5,7 @@ use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::{InitialState, Scenario};
-use conclave_engine::sim::{NodeSet, ProcessId, Simulation, Status};
+use conclave_engine::sim::{Node, NodeSet, ProcessId};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::LearnPage;
 use conclave_text::t;
@@ -15,11 +15,6 @@ chunk! { panels:
     pub fn load_candidate_picker(session: Session, shows_answers: RwSignal<bool>) -> ViewFn {
         ViewFn::from(move || view! { <CandidatePicker session shows_answers/> })
     }
-}
-
-fn down_nodes(sim: &dyn Simulation) -> NodeSet {
-    let kernel = sim.kernel();
-    kernel.topology.nodes().filter(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Down).collect()
 }
 
 /// `scenario` with exactly the nodes in `down` crashed from the start.
@@ -46,9 +41,9 @@ fn CandidatePicker(session: Session, shows_answers: RwSignal<bool>) -> impl Into
         let name = session.with_names(node.to_string());
         view! { <button class="btn" on:click=move |_| session.try_candidate(node)>{name}</button> }
     };
-    let down = Memo::new(move |_| session.with_sim_tracked(down_nodes));
+    let down = Memo::new(move |_| session.with_sim_tracked(|sim| sim.nodes_where(Node::is_down)));
     let buttons = move || {
-        let voters = scenario.get().open().ok()?.kernel().members.voters;
+        let voters = scenario.get().open().ok()?.members().voters;
         Some((voters - down.get()).nodes().map(button).collect_view())
     };
     let toggle_answers = move |_| {

@@ -44,7 +44,7 @@ pub fn Hint(
             .then_some(next)
     });
     let has_seen_fencing = Memo::new(move |_| {
-        let stats = session.with_sim_tracked(|sim| sim.kernel().store.stats);
+        let stats = session.with_sim_tracked(|sim| sim.store().stats);
         suggestion.get().is_some() && stats.rejected > 0 && stats.corrupted == 0
     });
     let text = move || {

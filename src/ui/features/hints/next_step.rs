@@ -81,7 +81,7 @@ pub fn NextStep(
 fn leader_region(session: Session) -> Option<Target> {
     let leader = session.leader()?;
     session.with_sim_tracked(|sim| {
-        let regions = &sim.kernel().labels.regions;
+        let regions = &sim.labels().regions;
         let region = regions.iter().find(|region| regions.len() > 1 && region.nodes.contains(leader))?;
         Some(Target::Region(region.nodes))
     })

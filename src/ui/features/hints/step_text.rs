@@ -45,22 +45,19 @@ fn gesture(session: Session, suggestion: Suggestion, is_untouched: bool) -> Opti
 }
 
 fn has_regions(session: Session) -> bool {
-    session.with_sim(|sim| sim.kernel().labels.regions.len() > 1)
+    session.with_sim(|sim| sim.labels().regions.len() > 1)
 }
 
 /// Whether there is no election and no write to wait for.
 fn is_exploring(session: Session) -> bool {
-    let is_calm = session
-        .with_sim(|sim| sim.kernel().network.cut_count == 0 && sim.kernel().resolve(Target::Candidate).is_none());
+    let is_calm = session.with_sim(|sim| sim.network().cut_count == 0 && sim.resolve(Target::Candidate).is_none());
     is_calm && session.leader().is_some() && !has_workload(session)
 }
 
 fn question(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'static str {
     let has_leader = session.leader().is_some();
-    let steps_down_in_time = || {
-        session.words().find(PAUSE_ONLY_HINT).is_some()
-            && !session.with_sim(|sim| sim.kernel().metrics.has_multiple_leaders())
-    };
+    let steps_down_in_time =
+        || session.words().find(PAUSE_ONLY_HINT).is_some() && !session.with_sim(|sim| sim.facts().has_rival_claims());
     let watch = if session.playing().get() { t!("hint-watch") } else { t!("hint-play") };
     match suggestion {
         Suggestion::Crash if has_regions(session) => t!("controls-try-region"),

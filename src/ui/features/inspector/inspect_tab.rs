@@ -54,7 +54,8 @@ fn LinkSummary(session: Session) -> impl IntoView {
     let dialog = Overlays::from_context().network;
     let faulty = Memo::new(move |_| {
         session.with_sim_tracked(|sim| {
-            let (network, has_regions) = (&sim.kernel().network, !sim.kernel().labels.regions.is_empty());
+            let network = sim.network();
+            let has_regions = !sim.labels().regions.is_empty();
             let is_as_set_up = |from, to| {
                 let initial = session.setup().with_untracked(|setup| setup.scenario.link(from, to));
                 !network.is_cut(from, to) && network.link(from, to).overrides == initial && initial.loss.is_none()
@@ -125,12 +126,10 @@ fn NodeCard(session: Session, process: ProcessId) -> impl IntoView {
 }
 
 fn status_badge(words: &Words, sim: &dyn Simulation, process: ProcessId) -> (&'static str, String) {
-    let kernel = sim.kernel();
-    let slot = kernel.topology.slot(process);
-    let role_state = kernel.role_states[slot];
+    let role_state = sim.node(process).role_state();
     let term = role_state.term.map_or_else(String::new, |term| format!(", {}", words.term(term)));
     let (class, role) = (term_class(role_state.term), role_title(words, &role_state));
-    match kernel.statuses[slot] {
+    match sim.node(process).status() {
         Status::Down => ("rn", t!("panel-crashed").into()),
         Status::Paused => (class, format!("{}{term}", t!("panel-paused", role))),
         Status::Up => (class, format!("{role}{term}")),
@@ -139,12 +138,10 @@ fn status_badge(words: &Words, sim: &dyn Simulation, process: ProcessId) -> (&'s
 
 fn node_details(words: &Words, sim: &dyn Simulation, process: ProcessId) -> Vec<DetailRow> {
     let inspection = sim.inspect(process);
-    let kernel = sim.kernel();
-    let slot = kernel.topology.slot(process);
     let mut details = Vec::new();
     if let Some(ring) = inspection.timer_progress {
         let timer = sim.timer_names().get(usize::from(ring.timer)).copied().unwrap_or("timer");
-        let remaining = format_duration(ring.due_at.saturating_sub(kernel.now));
+        let remaining = format_duration(ring.due_at.saturating_sub(sim.now()));
         let time_left = t!("panel-time-left-of", time = remaining, total = format_duration(ring.due_at - ring.set_at));
         details.push((sentence_case(&words.name("timer", timer)), time_left, false));
     }
@@ -156,13 +153,14 @@ fn node_details(words: &Words, sim: &dyn Simulation, process: ProcessId) -> Vec<
         let name = if row.id.contains('.') { row.id.to_owned() } else { sentence_case(&words.name("row", row.id)) };
         details.push((name, with_names(sim, format_value(words, &row.value)), row.durable));
     }
-    if kernel.drift(slot) != 0 {
-        details.push((t!("panel-clock").into(), format_drift(kernel.drift(slot)), false));
+    let node = sim.node(process);
+    if node.clock_drift_ppm() != 0 {
+        details.push((t!("panel-clock").into(), format_drift(node.clock_drift_ppm()), false));
     }
-    if kernel.runtimes[slot].disk != DiskConfig::default() {
-        details.push((t!("panel-disk").into(), format_disk(words, kernel.runtimes[slot].disk), false));
+    if node.disk().config != DiskConfig::default() {
+        details.push((t!("panel-disk").into(), format_disk(words, node.disk().config), false));
     }
-    if kernel.runtimes[slot].wiped {
+    if node.disk().was_wiped {
         details.push((t!("panel-disk").into(), t!("panel-disk-wiped").into(), false));
     }
     details

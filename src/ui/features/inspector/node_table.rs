@@ -64,18 +64,16 @@ pub fn NodeTable(session: Session) -> impl IntoView {
 }
 
 fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
-    let kernel = sim.kernel();
-    let row = |slot: usize| {
-        let process = kernel.topology.process_at(slot);
+    let row = |process| {
         let inspection = sim.inspect(process);
-        let role_state = kernel.role_states[slot];
-        let state = match kernel.statuses[slot] {
+        let role_state = sim.node(process).role_state();
+        let state = match sim.node(process).status() {
             Status::Down => t!("panel-crashed").into(),
             Status::Paused => t!("panel-paused", role = role_title(words, &role_state)),
             Status::Up => role_title(words, &role_state),
         };
         let timer = inspection.timer_progress.map_or_else(String::new, |ring| {
-            t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(kernel.now)))
+            t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(sim.now())))
         });
         let tally = notes::joint_tally(&inspection).or_else(|| Some(format_tally(words, inspection.quorum.as_ref()?)));
         let durable = state_rows(&inspection).into_iter().filter(|row| row.durable);
@@ -89,5 +87,5 @@ fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
                 .map(|cell| with_names(sim, cell)),
         }
     };
-    (0..kernel.topology.process_count()).map(row).collect()
+    sim.topology().processes().map(row).collect()
 }

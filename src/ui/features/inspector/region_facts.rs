@@ -2,21 +2,21 @@
 
 use super::inspect_tab::DetailRow;
 use conclave_engine::lab::{RegionLoss, commit_round_trip, region_loss};
-use conclave_engine::sim::{Simulation, Target};
+use conclave_engine::sim::Simulation;
 use conclave_text::region_loss::{describe_service_placement, explain_region_loss};
 use conclave_text::{format_range, t, with_names};
 
 /// Empty if the cluster has no regions.
 pub fn region_facts(sim: &dyn Simulation) -> Vec<DetailRow> {
     let mut rows = Vec::new();
-    for region in &sim.kernel().labels.regions {
+    for region in &sim.labels().regions {
         let count = region.nodes.len();
         let verdict = match region_loss(sim, region) {
             RegionLoss::Tolerated => Some(t!("panel-region-survived", count)),
             RegionLoss::TooFewReplicas(_) | RegionLoss::NoFailover => None,
             _ => Some(t!("panel-region-needed", count)),
         };
-        let condition = sim.kernel().is_degraded().then(|| t!("region-loss-once-healthy").into());
+        let condition = sim.is_degraded().then(|| t!("region-loss-once-healthy").into());
         let sentences: Vec<String> =
             verdict.into_iter().chain(explain_region_loss(sim, region)).chain(condition).collect();
         rows.push((region.name.clone(), with_names(sim, sentences.join(" ")), false));
@@ -27,7 +27,7 @@ pub fn region_facts(sim: &dyn Simulation) -> Vec<DetailRow> {
     if rows.is_empty() || !sim.has_node_quorums() {
         return rows;
     }
-    let commit = match sim.kernel().resolve(Target::Leader).map(|leader| (leader, commit_round_trip(sim, leader))) {
+    let commit = match sim.leader().map(|leader| (leader, commit_round_trip(sim, leader))) {
         Some((leader, Some(trip))) => {
             let time = format_range((trip.shortest, trip.longest));
             t!("panel-commit-round-trip", time, leader, follower = trip.last_to_reply)

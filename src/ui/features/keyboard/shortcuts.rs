@@ -190,7 +190,7 @@ fn handle_character(
 fn select_node(key: &str, session: Session, overlays: Overlays) -> bool {
     let Some(number) = key.parse::<u8>().ok().filter(|number| *number > 0) else { return false };
     let process = ProcessId::Node(number);
-    let exists = session.with_sim(|sim| sim.kernel().topology.contains(process));
+    let exists = session.with_sim(|sim| sim.topology().contains(process));
     if exists && overlays.is_picking_partition() {
         overlays.toggle_partition_member(process);
     } else if exists {

@@ -55,8 +55,7 @@ pub fn PseudocodePanel(session: Session, access: PseudocodeAccess) -> impl IntoV
 fn NodePicker(session: Session, trace: Trace) -> impl IntoView {
     let processes = Memo::new(move |_| {
         session.generation().track();
-        let all = session.with_sim(|sim| sim.kernel().topology.all());
-        all.filter(|&process| process != ProcessId::Store).collect::<Vec<_>>()
+        session.with_sim(|sim| sim.topology().processes().collect::<Vec<_>>())
     });
     let on_change = move |event| {
         let name = event_target_value(&event);
@@ -82,10 +81,7 @@ fn describe_decision(session: Session, trace: Trace) -> String {
         return t!("pseudocode-undecided", node);
     };
     let time = format_instant(at);
-    let status = session.with_sim_tracked(|sim| {
-        let kernel = sim.kernel();
-        kernel.topology.contains(process).then(|| kernel.statuses[kernel.topology.slot(process)])
-    });
+    let status = session.with_sim_tracked(|sim| sim.find_node(process).map(|node| node.status()));
     let decision = match status {
         Some(Status::Down) => t!("pseudocode-decided-down", node, time),
         Some(Status::Paused) => t!("pseudocode-decided-paused", node, time),

@@ -3,7 +3,6 @@
 use super::frame_painter::FramePainter;
 use crate::ui::browser::reactive::SetIfChanged;
 use conclave_engine::sim::{Changes, Inspection, MessageId, Micros, Simulation};
-use conclave_render::model::scene::all_processes;
 use conclave_render::model::{Point, Rect, fmt_num, motion};
 use conclave_render::picture::{
     BoardTopic, Boxes, Layers, Legend, LineTarget, Part, Picture, StageOptions, StageState, Target, render_marks,
@@ -100,7 +99,7 @@ impl StageSignals {
     /// Updates the stage to time `now`, given the `changes` since the last call. Pass `Changes::all()` after a
     /// seek, an undo or a new run. With no changes, only timers and messages move.
     pub fn draw(&self, sim: &dyn Simulation, now: Micros, changes: Changes) {
-        let topology = sim.kernel().topology;
+        let topology = sim.topology();
         self.frame.update_value(|frame| {
             frame.painter.now = now;
             let is_new = frame.picture.is_none()
@@ -111,7 +110,7 @@ impl StageSignals {
             }
             self.topology.set_if_changed((topology.nodes, topology.servers));
             frame.inspections.resize_with(topology.process_count(), Inspection::default);
-            for (slot, process) in all_processes(sim).enumerate() {
+            for (slot, process) in sim.topology().processes().enumerate() {
                 if is_new || changes.contains_slot(slot) {
                     frame.inspections[slot] = sim.inspect(process);
                 }
@@ -124,9 +123,9 @@ impl StageSignals {
                     true
                 }
             };
-            motion::collect_visible_messages(sim.kernel(), now, &mut frame.painter.messages);
+            motion::collect_visible_messages(sim, now, &mut frame.painter.messages);
             if frame.is_stepping {
-                motion::rest_messages(sim.kernel(), &mut frame.painter.messages);
+                motion::rest_messages(sim, &mut frame.painter.messages);
             }
             self.publish(frame, is_rebuilt);
         });

@@ -22,11 +22,7 @@ pub fn MessageRows(
     colors: Signal<TermColors>,
 ) -> impl IntoView {
     let (filter, is_unfolded) = (RwSignal::new(None::<ProcessId>), RwSignal::new(false));
-    let processes = Memo::new(move |_| {
-        session.with_sim_tracked(|sim| {
-            sim.kernel().topology.all().filter(|&it| it != ProcessId::Store).collect::<Vec<_>>()
-        })
-    });
+    let processes = Memo::new(move |_| session.with_sim_tracked(|sim| sim.topology().processes().collect::<Vec<_>>()));
     let filtered = move |is_folded: bool| -> Vec<MessageChoice> {
         let process = filter.get().filter(|process| processes.get().contains(process));
         let involves = |id: MessageId| process.is_none_or(|process| id.from == process || id.to == process);

@@ -2,8 +2,7 @@
 
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
-use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{ProcessId, Status};
+use conclave_engine::sim::ProcessId;
 use conclave_text::t;
 use conclave_text::why::Question;
 use leptos::prelude::*;
@@ -45,12 +44,7 @@ pub fn WhyEventButton(
 #[component]
 pub fn WhyLeaderButton(session: Session, process: ProcessId) -> impl IntoView {
     let question = Overlays::from_context().question;
-    let is_leader = move || {
-        session.with_sim_tracked(|sim| {
-            let slot = sim.kernel().topology.slot(process);
-            sim.kernel().statuses[slot] != Status::Down && sim.kernel().role_states[slot].role == Role::Leader
-        })
-    };
+    let is_leader = move || session.with_sim_tracked(|sim| sim.find_node(process).is_some_and(|node| node.is_leader()));
     let ask = move |_| {
         question.set(Some(if is_leader() { Question::Leader(process) } else { Question::NotLeader(process) }));
     };

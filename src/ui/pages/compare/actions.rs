@@ -22,9 +22,7 @@ fn selected_node(pair: SessionPair) -> Option<ProcessId> {
 }
 
 fn first_with_status(sim: &dyn Simulation, status: Status) -> Option<Target> {
-    let kernel = sim.kernel();
-    let has_status = |&node: &ProcessId| kernel.statuses[kernel.topology.slot(node)] == status;
-    kernel.topology.nodes().find(has_status).map(Target::Process)
+    sim.nodes().find(|node| node.status() == status).map(|node| Target::Process(node.id()))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -59,7 +57,7 @@ impl Action {
             session.with_sim_tracked(|sim| match self {
                 Action::Restart => first_with_status(sim, Status::Down).is_some(),
                 Action::Resume => first_with_status(sim, Status::Paused).is_some(),
-                Action::CrashCandidate => sim.kernel().resolve(Target::Candidate).is_some(),
+                Action::CrashCandidate => sim.resolve(Target::Candidate).is_some(),
                 Action::Heal => has_cut_link(session),
                 Action::Crash | Action::Pause | Action::Isolate => true,
             })

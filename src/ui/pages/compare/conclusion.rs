@@ -12,7 +12,7 @@ const LEAD_IN: Micros = 100 * MILLISECOND;
 
 /// Whether a closed connection, rather than a timeout, made a node start an election.
 fn has_skipped_timeout(sim: &dyn Simulation) -> bool {
-    let mut triggers = sim.facts().candidacies.recent().iter().filter_map(|one| sim.history().event(one.step));
+    let mut triggers = sim.facts().candidacies().recent().iter().filter_map(|one| sim.history().event(one.step));
     triggers.any(|event| matches!(event.kind, EventKind::LinkChanged { peer, up: false } if peer.is_node()))
 }
 
@@ -38,7 +38,7 @@ pub fn Conclusion(pair: SessionPair) -> impl IntoView {
     // The generation of the run that the button has started, until it has stopped at its result.
     let restarted = StoredValue::new(None::<u32>);
     Effect::new(move |_| {
-        let stats = pair.sides().map(|side| side.with_sim_tracked(|sim| sim.kernel().store.stats));
+        let stats = pair.sides().map(|side| side.with_sim_tracked(|sim| sim.store().stats));
         let has_result = stats.iter().all(|stats| stats.conflicts() + stats.rejected > 0);
         if has_result && restarted.get_value() == Some(pair.sides()[0].generation().get_untracked()) {
             restarted.set_value(None);

@@ -267,7 +267,7 @@ impl SessionPair {
 }
 
 fn has_target(sim: &dyn Simulation, fault: &Fault) -> bool {
-    let exists = |target: Target| sim.kernel().resolve(target).is_some();
+    let exists = |target: Target| sim.resolve(target).is_some();
     match fault {
         Fault::Partition(groups) => groups.iter().flatten().copied().all(exists),
         fault => fault.target().is_none_or(exists),

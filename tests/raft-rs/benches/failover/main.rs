@@ -90,13 +90,13 @@ fn conclave(settings: Settings) -> impl FnMut(u64) -> Work {
         run_until_elected(&mut world);
         world.inject(Initiator::Script, &Fault::Crash(Target::Leader));
         run_until_elected(&mut world);
-        let messages = world.kernel().counts_by_kind.iter().map(|counts| counts.sent).sum();
+        let messages = world.sim().total_message_counts().sent;
         Work { simulated_time: world.now(), messages }
     }
 }
 
 fn run_until_elected(world: &mut World<Raft>) {
-    while !world.kernel().metrics.has_quorum_leader() {
+    while !world.sim().facts().has_followed_leader() {
         world.step();
     }
 }

@@ -43,7 +43,7 @@ impl TimelineIndex {
         let mut first_action = None;
         for id in self.next_event.max(history.first())..end {
             if let Some(event) = history.event(id) {
-                self.record(kernel, event);
+                self.record(simulation, event);
                 if let EventKind::Action { index: action } = event.kind {
                     first_action = first_action.or(Some(action as usize));
                 }
@@ -78,7 +78,8 @@ impl TimelineIndex {
         self.stale_reads.get_or_init(|| check_linearizability(&self.clients).stale_reads)
     }
 
-    fn record(&mut self, kernel: &Kernel, event: &Event) {
+    fn record(&mut self, simulation: &dyn Simulation, event: &Event) {
+        let kernel = simulation.kernel();
         let slot = kernel.topology.slot(event.process);
         match event.kind {
             EventKind::Sent { message, arrives_at, loss } => {
@@ -96,14 +97,14 @@ impl TimelineIndex {
                 }
             }
             EventKind::ClientRequest { .. } | EventKind::ClientResponse { .. } => self.clients_changed = true,
-            _ => self.lanes.record(kernel, event),
+            _ => self.lanes.record(simulation, event),
         }
     }
 }
 
 /// Finds the in-flight or recently lost message sent by `sent_event`. The scan is linear, so it is skipped above
 /// `MAX_FLIGHTS_SCANNED` messages.
-pub fn find_flight(kernel: &Kernel, sent_event: EventId) -> Option<&Flight> {
+pub(crate) fn find_flight(kernel: &Kernel, sent_event: EventId) -> Option<&Flight> {
     if kernel.flights.len() > MAX_FLIGHTS_SCANNED {
         return None;
     }

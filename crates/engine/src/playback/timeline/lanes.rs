@@ -1,7 +1,7 @@
 //! The state of each process over time, and the intervals with more than one leader.
 
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::{Event, EventId, EventKind, Kernel, Micros};
+use crate::sim::{Event, EventId, EventKind, Micros, Simulation};
 
 /// Maximum number of state changes kept in one process's timeline row. At this limit, the oldest half is evicted.
 const MAX_SPANS: usize = 16_384;
@@ -89,8 +89,8 @@ impl Lanes {
         }
     }
 
-    pub(super) fn record(&mut self, kernel: &Kernel, event: &Event) {
-        let (slot, nodes) = (kernel.topology.slot(event.process), usize::from(kernel.topology.nodes));
+    pub(super) fn record(&mut self, sim: &dyn Simulation, event: &Event) {
+        let slot = sim.topology().slot(event.process);
         let Some(lane) = self.lanes.get_mut(slot) else { return };
         let before = lane.last().map_or((Role::Follower, None, ""), |span| (span.role, span.term, span.title));
         let (state, (role, term, title)) = match event.kind {
@@ -102,8 +102,8 @@ impl Lanes {
             _ => return,
         };
         let tenure = match event.kind {
-            _ if role == Role::Follower || kernel.has_terms() => None,
-            EventKind::RoleChanged(role_state) => kernel.tenure_number(event.process, role_state),
+            _ if role == Role::Follower || sim.has_terms() => None,
+            EventKind::RoleChanged(role_state) => sim.facts().tenure_number(event.process, role_state),
             _ => lane.last().and_then(|span| span.tenure),
         };
         let span = Span { event: event.id, at: event.at, state, role, term, tenure, title };
@@ -114,14 +114,8 @@ impl Lanes {
             lane.drain(..MAX_SPANS / 2);
         }
         lane.push(span);
-        if slot < nodes {
-            self.update_multi_leader(nodes, event);
-        }
-    }
-
-    fn update_multi_leader(&mut self, nodes: usize, event: &Event) {
-        let is_leader = |lane: &&Vec<Span>| lane.last().is_some_and(|span| span.role == Role::Leader);
-        let has_multiple = self.lanes.iter().take(nodes).filter(is_leader).count() > 1;
+        // The timeline keeps these intervals itself, because it also shows what follows a rewound position.
+        let has_multiple = sim.facts().has_rival_claims();
         if self.multi_leader.last().map_or(has_multiple, |last| last.2 != has_multiple) {
             self.multi_leader.push((event.id, event.at, has_multiple));
         }

@@ -94,7 +94,7 @@ impl Databases {
                     Database { sent, rate, is_caught_up: current.contains(other), is_empty: false, ..*database };
             }
         }
-        if view.kernel.metrics.tenures.last().is_some_and(|tenure| tenure.process == node) {
+        if view.kernel.leadership.tenures.last().is_some_and(|tenure| tenure.process == node) {
             self.head = self.list[slot];
         }
     }
@@ -123,7 +123,7 @@ impl Databases {
         let timeout = settings[own_slot].wal_sender_timeout;
         let is_open = |(primary, heard_at)| primary == me && (timeout == 0 || kernel.now < heard_at + timeout);
         let is_synchronous = settings[own_slot].synchronous_mode;
-        let is_replica = is_synchronous && !kernel.leaders().contains(me);
+        let is_replica = is_synchronous && !kernel.acting_leaders().contains(me);
         let mut state = LocalState { wal: wal(own_slot), ..LocalState::default() };
         for (slot, (node, database)) in kernel.topology.nodes().zip(&self.list).enumerate() {
             let is_joining = is_replica && node != me && database.would_stream(kernel, node, me);
@@ -171,7 +171,7 @@ impl Database {
     /// Whether this database, on `node`, would stream from `primary` as soon as that was promoted.
     fn would_stream(&self, kernel: &Kernel, node: ProcessId, primary: ProcessId) -> bool {
         let follows =
-            self.upstream == Some(primary) || sees_leader_key(kernel, node) && !kernel.leaders().contains(node);
+            self.upstream == Some(primary) || sees_leader_key(kernel, node) && !kernel.acting_leaders().contains(node);
         follows && kernel.is_working(kernel.topology.slot(node)) && is_linked(kernel, primary, node)
     }
 

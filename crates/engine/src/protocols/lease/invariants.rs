@@ -75,6 +75,7 @@ impl InvariantChecker<Process> for Invariants {
         self.databases.wipe(slot);
     }
 
+    #[expect(private_interfaces, reason = "only the engine calls this")]
     fn share_database(&self, process: &mut Process, kernel: &Kernel, settings: &[LeaseSettings]) {
         if let Process::Candidate(candidate) = process {
             let me = ProcessId::Node(candidate.me);

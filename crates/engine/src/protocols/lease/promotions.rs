@@ -38,7 +38,7 @@ impl Promotions {
             *time += if self.missing.contains(node) { elapsed } else { 0 };
         }
         add_stale_writes(&mut self.list, self.stale_writers, elapsed);
-        let latest = view.kernel.metrics.tenures.last().map(|tenure| tenure.process);
+        let latest = view.kernel.leadership.tenures.last().map(|tenure| tenure.process);
         let Some(primary) = latest else { return databases.update(view) };
         if let Some(previous) = self.primary.replace(primary).filter(|&previous| previous != primary) {
             self.record(view, databases, primary, previous);

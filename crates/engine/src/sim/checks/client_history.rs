@@ -76,6 +76,8 @@ pub struct ClientHistory {
     /// Whether a write found no running node, or its node crashed, since a write was last acknowledged.
     has_abandoned_write: bool,
     acknowledged_writes: u64,
+    lost_writes: u64,
+    pub(in crate::sim) peak_lost_writes: u64,
 }
 
 impl ClientHistory {
@@ -223,6 +225,8 @@ impl ClientHistory {
                 && is_present(*index, *digest) == Some(*is_lost)
             {
                 *is_lost = !*is_lost;
+                self.lost_writes = if *is_lost { self.lost_writes + 1 } else { self.lost_writes - 1 };
+                self.peak_lost_writes = self.peak_lost_writes.max(self.lost_writes);
                 changed.push((position as RequestId + 1, request.value, *is_lost));
             }
         }

@@ -1,8 +1,7 @@
 //! Safety invariants, checked after every event against the true global state rather than any node's view.
 
-use super::leadership_metrics::Status;
 use crate::sim::protocol::{Disk, Protocol};
-use crate::sim::{Fault, Kernel, Micros, ProcessId, Request, RequestId, Response, Topology};
+use crate::sim::{Fault, Kernel, Micros, ProcessId, Request, RequestId, Response, Status, Topology};
 
 /// A safety property of a protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -172,7 +171,7 @@ pub struct WorldView<'a, P: Protocol> {
     pub incarnations: &'a [u32],
     pub settings: &'a [P::Settings],
     /// The protocol-independent simulator state, such as the network and which processes are running.
-    pub kernel: &'a Kernel,
+    pub(crate) kernel: &'a Kernel,
 }
 
 impl<P: Protocol> WorldView<'_, P> {
@@ -239,5 +238,6 @@ pub trait InvariantChecker<P: Protocol>: Clone + Default {
     fn before_action(&mut self, _: &Fault) {}
     fn wipe_database(&mut self, _slot: usize) {}
     /// Tells a process the state of its database, before it handles an event.
+    #[expect(private_interfaces, reason = "only the engine's own protocols simulate databases")]
     fn share_database(&self, _: &mut P, _: &Kernel, _: &[P::Settings]) {}
 }

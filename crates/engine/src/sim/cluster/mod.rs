@@ -5,5 +5,5 @@ pub(crate) mod membership;
 pub(crate) mod node_ids;
 pub(crate) mod node_set;
 pub(crate) mod process_id;
-mod tenure_number;
+pub(crate) mod status;
 pub mod term_and_role;

@@ -1,6 +1,7 @@
 //! A bitset of nodes, used to count each member once toward a quorum.
 
 use super::process_id::ProcessId;
+use std::num::NonZero;
 use std::ops::{BitAnd, BitOr, Sub};
 
 /// A bit set of nodes numbered 1 to 31, which is enough for the largest cluster.
@@ -33,6 +34,11 @@ impl NodeSet {
         self.0 != before
     }
 
+    /// Adds or removes a node.
+    pub(crate) fn set(&mut self, node: ProcessId, is_member: bool) {
+        *self = if is_member { *self | node.into() } else { *self - node.into() };
+    }
+
     pub fn contains(self, node: ProcessId) -> bool {
         self.0 & NodeSet::bit(node) != 0
     }
@@ -47,7 +53,12 @@ impl NodeSet {
 
     /// The nodes in ascending order.
     pub fn nodes(self) -> impl Iterator<Item = ProcessId> {
-        (1..32).map(ProcessId::Node).filter(move |&node| self.contains(node))
+        let mut rest = self.bits();
+        std::iter::from_fn(move || {
+            let lowest = NonZero::new(rest)?.trailing_zeros();
+            rest &= rest - 1;
+            Some(ProcessId::Node(lowest as u8 + 1))
+        })
     }
 
     /// Whether this set contains more than half of `all`.

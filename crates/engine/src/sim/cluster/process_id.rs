@@ -6,7 +6,7 @@ use std::ops::Range;
 /// The most nodes that a cluster can have.
 pub const MAX_NODES: u8 = 25;
 
-/// Identifies a participant in the simulation.
+/// Identifies a participant in the simulation. It prints as `N1`, `S1` or `Store`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum ProcessId {
     /// A node that competes for leadership, numbered from 1. Only nodes count in quorums and leadership metrics.
@@ -115,12 +115,17 @@ impl Topology {
     }
 
     /// The nodes and servers, without the store.
-    pub(crate) fn processes(self) -> impl Iterator<Item = ProcessId> {
+    pub fn processes(self) -> impl Iterator<Item = ProcessId> {
         (0..self.process_count()).map(move |slot| self.process_at(slot))
     }
 
     pub(crate) fn node_slots(self) -> Range<usize> {
         0..usize::from(self.nodes)
+    }
+
+    /// The servers of the coordination service.
+    pub fn servers(self) -> impl Iterator<Item = ProcessId> {
+        (1..=self.servers).map(ProcessId::Server)
     }
 
     pub fn nodes(self) -> impl Iterator<Item = ProcessId> {

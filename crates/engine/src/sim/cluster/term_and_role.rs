@@ -53,6 +53,13 @@ pub struct RoleState {
     pub token: Option<FencingToken>,
 }
 
+impl RoleState {
+    /// Whether a node in this state accepts another node, `leader`, as the leader of `term`.
+    pub(crate) fn follows(&self, leader: ProcessId, term: Option<Term>) -> bool {
+        self.leader == Some(leader) && self.term == term && self.role != Role::Leader
+    }
+}
+
 impl PartialEq for RoleState {
     /// Compares all fields. This runs after every event, so it compares label pointers first to avoid a string
     /// comparison.

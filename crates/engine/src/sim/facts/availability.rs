@@ -1,20 +1,79 @@
 //! When a cluster had no working leader, when it had several leaders, and when its store was down.
 
-use super::Periods;
-use crate::sim::cluster::term_and_role::Role;
-use crate::sim::{EventId, Micros, ProcessId, RequestId, Simulation, Status};
+use super::{Facts, Period, Periods};
+use crate::sim::{EventId, Micros, ProcessId, RequestId, Simulation};
 
-#[derive(Clone, Debug, Default)]
-pub struct Availability {
-    /// Where nodes form quorums, no leader is followed by a quorum that it can reach. Elsewhere, no node acts as leader.
-    /// The first period is the wait for the first leader.
-    pub outages: Periods,
+/// A period in which the cluster had no working leader. [`Facts::outages`] has the definition.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Outage {
+    /// When it began and ended.
+    pub period: Period,
+    /// Whether this is the wait for the first leader. A run whose first leader takes over at time 0 has none.
+    pub is_startup: bool,
+    /// The leader that made the cluster available again, or `None` while the outage lasts. It can be the same leader
+    /// as before, without an election, if that node resumed or its partition healed in time.
+    pub ended_by: Option<ProcessId>,
+}
+
+/// # Outages and overlaps
+///
+/// These need a history.
+impl<'a> Facts<'a> {
+    /// The outages in order, without those that took no time.
+    ///
+    /// - **Raft, Paxos, Zab and custom code** are available while a running leader is followed by a quorum that it can
+    ///   exchange messages with. An outage begins at the fault, before any node notices. It ends once enough followers
+    ///   know the leader, which can be a little after the election.
+    /// - **The other algorithms** are available while one of the [`acting_leaders`](Self::acting_leaders) is
+    ///   [working](crate::sim::Node::is_working), even if it is cut off.
+    ///
+    /// A write that is both sent and acknowledged during an outage divides it in two. Single-decree Paxos
+    /// [elects no leader](Simulation::elects_leader), so its one outage never ends.
+    ///
+    /// # Panics
+    /// If the run has no history.
+    pub fn outages(self) -> impl Iterator<Item = Outage> + 'a {
+        let availability = &self.kernel.facts.availability;
+        assert!(!availability.outages.all().is_empty(), "outages need a history: use Scenario::open_with_history");
+        let periods = availability.outages.all().iter().enumerate();
+        let outages = periods.map(|(index, &period)| Outage {
+            period,
+            is_startup: index == 0,
+            ended_by: availability.enders.get(index).copied(),
+        });
+        outages.filter(|outage| !outage.period.is_instant())
+    }
+
+    /// The times of the [`outages`](Self::outages), for adding them up or asking whether one is ongoing.
+    pub fn outage_periods(self) -> &'a Periods {
+        &self.kernel.facts.availability.outages
+    }
+
     /// The outages by the standard of exercises. They ask for a majority even in Bully and Ring, and for a running
     /// leader where a service elects it.
-    pub without_majority: Periods,
-    /// There are several `Kernel::leaders`.
-    pub overlaps: Periods,
-    pub store_outages: Periods,
+    pub fn periods_without_majority(self) -> &'a Periods {
+        &self.kernel.facts.availability.without_majority
+    }
+
+    /// The periods with several [`acting_leaders`](Self::acting_leaders).
+    pub fn overlaps(self) -> &'a Periods {
+        &self.kernel.facts.availability.overlaps
+    }
+
+    /// The periods in which the store was down.
+    pub fn store_outages(self) -> &'a Periods {
+        &self.kernel.facts.availability.store_outages
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct Availability {
+    pub(super) outages: Periods,
+    /// The leader that ended each of the outages that are over.
+    enders: Vec<ProcessId>,
+    without_majority: Periods,
+    overlaps: Periods,
+    store_outages: Periods,
     /// The first event after the start of the latest outage.
     outage_event: EventId,
     /// The latest acknowledgment of a request that was sent after that event.
@@ -23,56 +82,65 @@ pub struct Availability {
 
 impl Availability {
     /// Starts the wait for the first leader, before any process boots.
-    pub(in crate::sim) fn begin(&mut self) {
+    pub fn begin(&mut self) {
         self.outages.set(0, true);
         self.without_majority.set(0, true);
     }
 
     pub(super) fn update(&mut self, sim: &dyn Simulation) {
-        let kernel = sim.kernel();
-        let leaders = kernel.leaders();
-        let has_majority = match kernel.topology.servers {
-            0 => leaders.nodes().any(|leader| leads_quorum(sim, leader)),
-            _ => kernel.metrics.has_quorum_leader(),
+        let now = sim.now();
+        let leaders = sim.facts().acting_leaders();
+        let can_serve = |&leader: &ProcessId| {
+            if sim.has_node_quorums() { leads_quorum(sim, leader) } else { sim.node(leader).is_working() }
         };
-        let is_available = match sim.has_node_quorums() {
-            true => has_majority,
-            false => leaders.nodes().any(|leader| kernel.is_working(kernel.topology.slot(leader))),
+        match leaders.nodes().filter(can_serve).max_by_key(|&leader| sim.node(leader).term()) {
+            Some(leader) => self.end_outage(now, leader),
+            None => self.begin_outage(sim),
+        }
+        let has_majority = if sim.has_service() {
+            sim.facts().has_followed_leader()
+        } else {
+            leaders.nodes().any(|leader| leads_quorum(sim, leader))
         };
-        // A leader that returns and steps down in one instant doesn't interrupt an outage, unless it serves a client.
-        if !is_available && self.served_at != Some(kernel.now) {
-            self.outages.reopen(kernel.now);
-        }
-        if !is_available && !self.outages.is_ongoing() {
-            self.outage_event = kernel.event_count;
-        }
-        self.outages.set(kernel.now, !is_available);
-        self.without_majority.set(kernel.now, !has_majority);
-        self.overlaps.set(kernel.now, leaders.len() > 1);
-        self.store_outages.set(kernel.now, kernel.statuses[kernel.topology.process_count()] == Status::Down);
+        self.without_majority.set(now, !has_majority);
+        self.overlaps.set(now, leaders.len() > 1);
+        self.store_outages.set(now, sim.node(ProcessId::Store).is_down());
     }
 
     /// A leader can collect a quorum from followers that it never reaches all at once. Such a commit divides the outage.
     pub(super) fn record_acknowledgment(&mut self, sim: &dyn Simulation, request: RequestId) {
-        let kernel = sim.kernel();
-        let is_new = kernel.clients.request(request).is_some_and(|request| request.invoked.1 >= self.outage_event);
-        if is_new {
-            self.served_at = Some(kernel.now);
+        let request = sim.clients().request(request);
+        let Some(request) = request.filter(|request| request.invoked.1 >= self.outage_event) else { return };
+        self.served_at = Some(sim.now());
+        if self.outages.is_ongoing() && sim.elects_leader() {
+            // A follower may have forwarded the write.
+            self.end_outage(sim.now(), sim.node(request.process).known_leader().unwrap_or(request.process));
+            self.begin_outage(sim);
         }
-        if is_new && self.outages.is_ongoing() && sim.elects_leader() {
-            self.outages.set(kernel.now, false);
-            self.outages.set(kernel.now, true);
-            self.outage_event = kernel.event_count;
+    }
+
+    fn begin_outage(&mut self, sim: &dyn Simulation) {
+        let now = sim.now();
+        // A leader that returns and steps down in one instant doesn't interrupt an outage, unless it serves a client.
+        if self.served_at != Some(now) && self.outages.reopen(now) {
+            self.enders.pop();
+        }
+        if !self.outages.is_ongoing() {
+            self.outage_event = sim.event_count();
+            self.outages.set(now, true);
+        }
+    }
+
+    fn end_outage(&mut self, now: Micros, leader: ProcessId) {
+        if self.outages.is_ongoing() {
+            self.outages.set(now, false);
+            self.enders.push(leader);
         }
     }
 }
 
-fn leads_quorum(sim: &dyn Simulation, leader: ProcessId) -> bool {
-    let kernel = sim.kernel();
-    let state = |node| kernel.role_states[kernel.topology.slot(node)];
-    let follows = |&node: &ProcessId| {
-        let own = state(node);
-        node == leader || own.role != Role::Leader && (own.leader, own.term) == (Some(leader), state(leader).term)
-    };
-    kernel.is_up(leader) && sim.is_quorum(leader, kernel.connected_nodes(leader).nodes().filter(follows).collect())
+fn leads_quorum(sim: &dyn Simulation, id: ProcessId) -> bool {
+    let leader = sim.node(id);
+    let supports = |&node: &ProcessId| node == id || sim.node(node).role_state().follows(id, leader.term());
+    leader.is_up() && sim.is_quorum(id, leader.connected_nodes().nodes().filter(supports).collect())
 }

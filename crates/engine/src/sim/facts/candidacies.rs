@@ -102,9 +102,10 @@ impl Candidacies {
         self.list.iter().rfind(|candidacy| candidacy.node == node)
     }
 
-    /// How the node at `slot` answered the latest candidate that asked it.
-    pub fn last_answer(&self, slot: usize) -> Option<CandidacyAnswer> {
-        self.nodes.get(slot)?.last_answer
+    /// How `node` answered the latest candidate that asked it.
+    pub fn last_answer(&self, node: ProcessId) -> Option<CandidacyAnswer> {
+        let ProcessId::Node(number) = node else { return None };
+        self.nodes.get(usize::from(number) - 1)?.last_answer
     }
 
     pub(super) fn latest_mut(&mut self, node: ProcessId) -> Option<&mut Candidacy> {

@@ -65,7 +65,7 @@ impl Elections {
 
     /// Whether an election is open, or a win has yet to be recorded.
     pub(super) fn is_active(&self, kernel: &Kernel) -> bool {
-        self.open.is_some() || self.tenure_count < kernel.metrics.tenures.len()
+        self.open.is_some() || self.tenure_count < kernel.leadership.tenures.len()
     }
 
     pub(super) fn update(
@@ -97,7 +97,7 @@ impl Elections {
                 election.first_candidate.get_or_insert((candidacy.node, candidacy.timer));
             }
         }
-        for index in std::mem::replace(&mut self.tenure_count, kernel.metrics.tenures.len())..self.tenure_count {
+        for index in std::mem::replace(&mut self.tenure_count, kernel.leadership.tenures.len())..self.tenure_count {
             self.record_win(sim, index, candidacies);
         }
         if has_message {
@@ -177,7 +177,7 @@ impl Elections {
 
     fn record_win(&mut self, sim: &dyn Simulation, tenure: usize, candidacies: &mut Candidacies) {
         let kernel = sim.kernel();
-        let (earlier, tenure) = (&kernel.metrics.tenures[..tenure], kernel.metrics.tenures[tenure]);
+        let (earlier, tenure) = (&kernel.leadership.tenures[..tenure], kernel.leadership.tenures[tenure]);
         let (node, term) = (tenure.process, tenure.term);
         // A service can give a leader a new lease or epoch without interrupting it.
         let continues = earlier.last().is_some_and(|last| (last.process, last.until) == (node, Some(tenure.from)));

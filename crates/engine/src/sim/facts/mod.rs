@@ -1,103 +1,77 @@
-//! What happened in a run, worked out once for every summary: elections, step-downs, outages, overlapping leaders,
-//! violations and the fate of each write.
+//! What has happened in a run: tenures, outages, elections, step-downs, violations and the fate of each write.
 //!
-//! Facts are part of the kernel, so they rewind with it and outlast the bounded history. A run without a history skips
-//! them, and they never affect a run.
+//! Start from `sim.facts()`, which returns [`Facts`]. Every definition of a leader, an outage or an overlap is here, and
+//! other code only formats them. Facts rewind with the run, and outlast its bounded event history.
+//!
+//! # Which nodes lead?
+//!
+//! | Method | Includes a paused leader | Includes a [suspended](Standing::SuspendedLeader) one | Used by |
+//! |---|---|---|---|
+//! | [`Facts::claimed_leaders`] | Yes | Yes | Tenures, the Lab, the timeline, grading, embed events |
+//! | [`Facts::acting_leaders`] | Yes | No | [`Facts::overlaps`], the headline, Compare |
+//! | [`Facts::running_leaders`] | No | Yes | Script conditions, counterexamples |
+//!
+//! For one node, ask for its [`Standing`].
+//!
+//! # When is there no leader?
+//!
+//! Use [`Facts::outages`] unless you need one of the other published numbers.
+//!
+//! | Method | The cluster lacks | Published as |
+//! |---|---|---|
+//! | [`Facts::outages`] | Where nodes form quorums, a leader with a reachable quorum of followers. Elsewhere, any working leader, even an isolated one. | `outages`, `unavailable_us`, the Lab's `unavailable` |
+//! | [`Facts::periods_without_majority`] | A running leader that a reachable majority follows, even in Bully and Ring | The goal `unavailable` |
+//! | [`Facts::time_without_followed_leader`] | A running leader that a majority believes in, reachable or not | `majority_leaderless_us`, the Lab's `leaderless` |
+//! | [`Facts::time_without_running_leader`] | A running leader | `leaderless_us`, and `leaderless` in lessons |
+//! | [`Facts::vacant_since`] | Even a paused leader | A counterexample's consequence |
+//! | [`LeaderChanges::longest_failover`] | A followed leader that reaches a majority or its service | The goal `failover under` |
 
 mod availability;
 mod candidacies;
 mod commits;
 mod elections;
+mod leader_changes;
+mod leaders;
+mod leadership;
 mod periods;
+mod recorded;
+mod standing;
 mod step;
 mod step_downs;
+mod tenures;
 mod writes;
 
-pub use availability::Availability;
+pub use availability::Outage;
 pub use candidacies::{Candidacies, Candidacy, CandidacyAnswer, Motive};
 pub use commits::Commits;
 pub use elections::{Election, Elections, Winner};
+pub use leader_changes::LeaderChanges;
+pub(crate) use leadership::Leadership;
 pub use periods::{Period, Periods};
+pub(crate) use recorded::RecordedFacts;
+pub use standing::Standing;
 pub use step_downs::{StepDown, StepDownCause};
+pub use tenures::{IssuedToken, Tenure};
 pub use writes::{Fate, UncommittedEntry, Write, Writes};
 
-use super::cluster::term_and_role::{Role, RoleState};
-use super::network::message::MessageKind;
-use super::{Event, InvariantStatus, Kernel, Simulation, Status};
-use step::Step;
+use super::{Kernel, Simulation};
 
-#[derive(Clone, Debug, Default)]
-pub struct Facts {
-    pub availability: Availability,
-    pub elections: Elections,
-    pub candidacies: Candidacies,
-    pub step_downs: Vec<StepDown>,
-    pub commits: Commits,
-    /// Each violated invariant as it was at its first violation, earliest first. A suspended invariant's own verdict
-    /// forgets the violation once its assumptions hold again.
-    pub violations: Vec<InvariantStatus>,
-    pub(super) step: Step,
-    /// Each node's role before the current step.
-    roles: Vec<RoleState>,
+/// What has happened in a run up to its current time, from `sim.facts()`. The [module](self) compares the definitions.
+///
+/// Outages and elections are recorded only in a run that has a history. A
+/// [`Player`](crate::playback::player::Player) has one, as does a run from
+/// [`Scenario::open_with_history`](crate::scenarios::Scenario::open_with_history) with any limit above 0.
+#[derive(Clone, Copy)]
+pub struct Facts<'a> {
+    sim: &'a dyn Simulation,
+    kernel: &'a Kernel,
 }
 
-impl Facts {
-    /// The step-down that the role change `event` stands for, if it is one.
-    pub fn step_down_in(&self, event: &Event) -> Option<&StepDown> {
-        let latest = self.step_downs.iter().rfind(|one| one.node == event.process && one.step <= event.id);
-        latest.filter(|one| Some(one.step) == event.cause)
-    }
-
-    /// Whether `update` has anything to record about the step that has just finished. Most steps are routine, such as
-    /// a heartbeat between elections.
+/// # What has happened
+impl dyn Simulation {
+    /// The run's tenures, outages, elections and writes so far.
     #[inline]
-    pub(super) fn needs_update(&self, kernel: &Kernel, kinds: &[MessageKind]) -> bool {
-        kernel.changes.role_states
-            || kernel.changes.verdicts
-            || self.step.is_action()
-            || self.step.acknowledged.is_some()
-            || self.elections.is_active(kernel)
-            || self.step.has_election_traffic(kinds)
-    }
-
-    /// Accounts for the step or action that `sim` has just finished.
-    pub(super) fn update(&mut self, sim: &dyn Simulation) {
-        let kernel = sim.kernel();
-        self.candidacies.record_delivery(sim, &self.step);
-        if kernel.changes.role_states || self.step.is_action() || self.step.asks_for_votes(sim) {
-            self.update_roles(sim);
-            self.availability.update(sim);
-        }
-        if let Some(request) = self.step.acknowledged {
-            self.availability.record_acknowledgment(sim, request);
-        }
-        self.elections.update(sim, &self.step, &mut self.candidacies, &self.availability.outages);
-        if kernel.changes.verdicts {
-            self.record_violations(sim);
-        }
-    }
-
-    fn record_violations(&mut self, sim: &dyn Simulation) {
-        for status in sim.invariants().iter().filter(|status| status.verdict.violation().is_some()) {
-            if self.violations.iter().all(|known| known.invariant.id != status.invariant.id) {
-                self.violations.push(*status);
-            }
-        }
-    }
-
-    fn update_roles(&mut self, sim: &dyn Simulation) {
-        let kernel = sim.kernel();
-        self.roles.resize(kernel.topology.nodes.into(), RoleState::default());
-        for (slot, node) in kernel.topology.nodes().enumerate() {
-            let after = kernel.role_states[slot];
-            let before = std::mem::replace(&mut self.roles[slot], after);
-            if before.role == Role::Leader && after.role != Role::Leader && kernel.statuses[slot] != Status::Down {
-                self.step_downs.push(StepDown::new(sim, &self.step, node, before.term, &self.candidacies));
-                self.commits.remember(sim.inspect(node).replica.as_ref());
-            }
-            if before != after || self.step.process == Some(node) {
-                self.candidacies.record_role(sim, &self.step, node, before, after);
-            }
-        }
+    pub fn facts(&self) -> Facts<'_> {
+        Facts { sim: self, kernel: self.kernel() }
     }
 }

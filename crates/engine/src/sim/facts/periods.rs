@@ -2,19 +2,27 @@
 
 use crate::sim::Micros;
 
+/// A stretch of simulated time. Times are in microseconds since the start of the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Period {
+    /// When it began.
     pub from: Micros,
-    /// `None` while it lasts.
+    /// When it ended, or `None` while it lasts.
     pub until: Option<Micros>,
 }
 
 impl Period {
+    pub(super) fn is_instant(self) -> bool {
+        self.until == Some(self.from)
+    }
+
+    /// Its duration, up to `now` if it hasn't ended.
     pub fn length(self, now: Micros) -> Micros {
         self.until.unwrap_or(now) - self.from
     }
 }
 
+/// The stretches of a run in which a condition held.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Periods(Vec<Period>);
 
@@ -26,7 +34,7 @@ impl Periods {
 
     /// The periods that took some time or haven't ended.
     pub fn lasting(&self) -> impl Iterator<Item = Period> {
-        self.0.iter().copied().filter(|period| period.until != Some(period.from))
+        self.0.iter().copied().filter(|period| !period.is_instant())
     }
 
     /// When the current period began.
@@ -34,6 +42,7 @@ impl Periods {
         self.0.last().filter(|period| period.until.is_none()).map(|period| period.from)
     }
 
+    /// Whether the condition holds now.
     pub fn is_ongoing(&self) -> bool {
         self.ongoing_since().is_some()
     }
@@ -44,11 +53,9 @@ impl Periods {
         self.0.iter().map(share).sum()
     }
 
-    /// Continues the latest period if it ended at `now`.
-    pub(super) fn reopen(&mut self, now: Micros) {
-        if let Some(period) = self.0.last_mut() {
-            period.until.take_if(|until| *until == now);
-        }
+    /// Continues the latest period if it ended at `now`, and returns whether it did.
+    pub(super) fn reopen(&mut self, now: Micros) -> bool {
+        self.0.last_mut().is_some_and(|period| period.until.take_if(|until| *until == now).is_some())
     }
 
     pub(crate) fn set(&mut self, now: Micros, holds: bool) {

@@ -61,7 +61,7 @@ impl StepDown {
         candidacies: &Candidacies,
     ) -> StepDown {
         let kernel = sim.kernel();
-        let tenures = &kernel.metrics.tenures;
+        let tenures = &kernel.leadership.tenures;
         let cause = find_cause(sim, step, node, term);
         let recent = || candidacies.recent().iter();
         let challenge = match cause {
@@ -73,7 +73,7 @@ impl StepDown {
             StepDownCause::Message { from, kind } if has_purpose(sim, kind, Purpose::Election) => {
                 let sent = step.delivery.map_or(0, |flight| flight.sent_event);
                 let earlier = &candidacies.recent()[..recent().take_while(|one| one.step <= sent).count()];
-                let since = kernel.metrics.tenure_ended_at(node, kernel.now).map_or(0, |tenure| tenure.from);
+                let since = sim.facts().tenure_ended_at(node, kernel.now).map_or(0, |tenure| tenure.from);
                 instigator(earlier, from, since)
             }
             _ => None,

@@ -1,5 +1,6 @@
 //! What has become of each client write, and which log entries are stored but not committed.
 
+use super::Facts;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::{LogKind, NodeSet, ProcessId, Replica, RequestId, RequestOutcome, ShortText, Simulation};
 use std::collections::{BTreeMap, BTreeSet};
@@ -44,14 +45,26 @@ pub struct Writes {
     pub uncommitted: Vec<UncommittedEntry>,
 }
 
+/// # Client writes
+impl Facts<'_> {
+    /// The fate of each client write. This needs a history and reads every node's log, so don't call it after each step.
+    pub fn writes(self) -> Writes {
+        Writes::of(self.sim)
+    }
+
+    /// The most acknowledged writes that were lost at any one time. A later leader can bring a lost write back.
+    pub fn peak_lost_writes(self) -> u64 {
+        self.kernel.clients.peak_lost_writes
+    }
+}
+
 impl Writes {
-    /// Reads every node's log, so don't call it after each step.
-    pub fn of(sim: &dyn Simulation) -> Writes {
+    fn of(sim: &dyn Simulation) -> Writes {
         let nodes = sim.kernel().topology.nodes();
         let replicas: Vec<(ProcessId, Replica)> =
             nodes.filter_map(|node| Some((node, sim.inspect(node).replica?))).collect();
         let log_kind = replicas.first().map(|(_, replica)| replica.kind);
-        let mut commits = sim.facts().commits.clone();
+        let mut commits = sim.facts().commits().clone();
         replicas.iter().for_each(|(_, replica)| commits.remember(Some(replica)));
         let holders = |position: usize, term: Option<Term>, value| -> NodeSet {
             let holds = |(_, replica): &&(ProcessId, Replica)| {

@@ -11,6 +11,9 @@ use super::{MembershipChange, NodeSet, ProcessId, Value};
 use slow_disk::DiskConfig;
 
 /// The process that an action applies to. Roles are resolved when the action runs.
+///
+/// A restart, resume or rejoin looks for the role among the nodes that it can repair, so `Restart(Leader)` restarts the
+/// node that last crashed as leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Target {
     Process(ProcessId),

@@ -89,7 +89,7 @@ impl Kernel {
     pub(crate) fn sync_worker(&mut self, slot: usize) {
         let process = self.topology.process_at(slot);
         if let Some(token) = self.role_states[slot].token.filter(|_| process.is_node()) {
-            self.metrics.record_token(self.now, process, token);
+            self.leadership.record_token(self.now, process, token);
         }
         if self.workload.job == Job::None || !process.is_node() {
             return;
@@ -218,7 +218,7 @@ impl Kernel {
                 worker.token = granted.or(worker.token);
                 worker.stage = WorkerStage::Ready;
                 if let Some(token) = granted {
-                    self.metrics.record_token(self.now, self.topology.process_at(slot), token);
+                    self.leadership.record_token(self.now, self.topology.process_at(slot), token);
                 }
                 self.schedule_worker(slot, self.now + 1);
                 None
@@ -273,7 +273,7 @@ impl Kernel {
     pub(crate) fn deliver_to_store(&mut self, from: ProcessId, message: StoreMessage) {
         let (pending_before, entries_before) = (self.store.pending_count(), self.store.entry_count);
         let response = self.store.receive(self.now, from, message);
-        self.store.annotate(entries_before, self.step_event(), self.metrics.highest_token());
+        self.store.annotate(entries_before, self.step_event(), self.leadership.highest_token());
         if let Some(due) = self.store.last_pending_due().filter(|_| self.store.pending_count() > pending_before) {
             self.queue.push(due, QueueItem::StoreApply);
         }
@@ -297,7 +297,7 @@ impl Kernel {
         self.begin_step(ProcessId::Store, EventKind::StoreApplied, None);
         let entries_before = self.store.entry_count;
         if let Some((writer, response)) = self.store.apply_pending(self.now) {
-            self.store.annotate(entries_before, self.step_event(), self.metrics.highest_token());
+            self.store.annotate(entries_before, self.step_event(), self.leadership.highest_token());
             self.send_store_message(ProcessId::Store, writer, response);
         }
     }

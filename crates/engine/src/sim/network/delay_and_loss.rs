@@ -110,6 +110,7 @@ impl Link {
     }
 }
 
+/// The directed links between all processes.
 #[derive(Clone, Debug)]
 pub struct Network {
     pub topology: Topology,
@@ -175,8 +176,20 @@ impl Network {
         self.link(from, to).overrides.latency.unwrap_or(self.config.latency)
     }
 
+    /// Whether the link is cut in this direction.
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         self.link(from, to).cut
+    }
+
+    /// Whether the link between two processes is intact in both directions.
+    pub fn is_linked(&self, one: ProcessId, other: ProcessId) -> bool {
+        !self.is_cut(one, other) && !self.is_cut(other, one)
+    }
+
+    /// Whether `process` is cut off from the rest of `group` in both directions. False if the group has no one else.
+    pub fn separates(&self, process: ProcessId, group: impl Iterator<Item = ProcessId>) -> bool {
+        let mut others = group.filter(|&other| other != process).peekable();
+        others.peek().is_some() && others.all(|other| self.is_cut(process, other) && self.is_cut(other, process))
     }
 
     /// Whether a directed link is cut or has 100% packet loss.

@@ -11,7 +11,7 @@ use crate::sim::{
     STORE_KINDS, Target,
 };
 
-/// A message in flight. Its payload is stored in a separate list, at the index that it has in `Kernel::flights`.
+/// A message that has been sent, with its timing and without its payload.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Flight {
     pub message: MessageRef,
@@ -35,7 +35,7 @@ pub enum FlightState {
     /// The message has arrived and is waiting in a paused process's inbox.
     InInbox,
     Lost(LossReason),
-    /// No message: this entry in the table of in-flight messages (`Kernel::flights`) can be reused.
+    /// An unused entry in the simulator's table of messages. The read interface never returns one.
     Free,
 }
 

@@ -18,7 +18,7 @@ impl<P: Protocol> World<P> {
         runtime.disk_free_at = now;
         runtime.status_since = now;
         let incarnation = runtime.incarnation;
-        // A process that has just started is not leading or following, so the metrics need no update.
+        // A process that has just started is not leading or following, so the tenures need no update.
         self.kernel.statuses[slot] = Status::Up;
         self.kernel.changes.role_states = true;
         self.kernel.changes.leadership = true;
@@ -156,7 +156,7 @@ impl<P: Protocol> World<P> {
             self.kernel.runtimes[slot].role_when_stopped = self.kernel.role_states[slot].role;
         }
         self.kernel.changes.slots |= 1 << slot;
-        self.update_metrics(slot);
+        self.update_leadership(slot);
     }
 
     pub(super) fn schedule_pauses(&mut self) {

@@ -1,9 +1,8 @@
 //! The lost-write check: detects acknowledged writes that the cluster no longer has.
 
 use super::World;
-use crate::sim::cluster::term_and_role::Role;
 use crate::sim::protocol::{Disk, Protocol};
-use crate::sim::{EventKind, InvariantChecker, ProcessId, RequestId, Response, ShortText, Status, WriteDigest};
+use crate::sim::{EventKind, InvariantChecker, ProcessId, RequestId, Response, ShortText, WriteDigest};
 
 impl<P: Protocol> World<P> {
     /// Records a node's response to a client and, if it acknowledges a write, checks whether that write is lost.
@@ -39,10 +38,10 @@ impl<P: Protocol> World<P> {
         }
         let kernel = &self.kernel;
         let slots = kernel.topology.node_slots();
-        let is_leader =
-            |&slot: &usize| kernel.statuses[slot] != Status::Down && kernel.role_states[slot].role == Role::Leader;
-        let latest_leader = slots.clone().filter(is_leader).max_by_key(|&slot| kernel.role_states[slot].term);
-        let latest_leader = latest_leader.filter(|&slot| kernel.role_states[slot].term >= kernel.metrics.highest_term);
+        let leaders = kernel.leadership.claimed().nodes().map(|leader| kernel.topology.slot(leader));
+        let latest_leader = leaders.max_by_key(|&slot| kernel.role_states[slot].term);
+        let latest_leader =
+            latest_leader.filter(|&slot| kernel.role_states[slot].term >= kernel.leadership.highest_term);
         let has_write = |slot: usize, index: u64, digest: WriteDigest| match &self.processes[slot] {
             Some(instance) => instance.digest_at(index) == Some(digest),
             None => self.disks[slot].digest_at(index) == Some(digest),

@@ -202,6 +202,24 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// The interface that reads the run.
+    pub fn sim(&self) -> &dyn Simulation {
+        self
+    }
+
+    /// What the protocol's invariant checker sees.
+    pub fn checker_view(&self) -> WorldView<'_, P> {
+        WorldView {
+            now: self.kernel.now,
+            topology: self.kernel.topology,
+            processes: &self.processes,
+            disks: &self.disks,
+            incarnations: &self.incarnations,
+            settings: &self.settings,
+            kernel: &self.kernel,
+        }
+    }
+
     /// A process's protocol state, or `None` if it is down.
     pub fn process(&self, process: ProcessId) -> Option<&P> {
         self.processes[self.kernel.topology.slot(process)].as_ref()

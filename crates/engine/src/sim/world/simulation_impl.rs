@@ -5,17 +5,24 @@ use crate::sim::history::History;
 use crate::sim::legend::LegendItem;
 use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::{ElectionRequirements, Protocol, ProtocolSettings, Timer};
+use crate::sim::simulation::HasKernel;
 use crate::sim::{
     Changes, DISABLED_RULES_KEY, DisableableRule, Fault, Field, Initiator, Inspection, InvariantChecker,
     InvariantStatus, Kernel, Members, Micros, NodeSet, ProcessId, Replication, Settings, Simulation, TimerProgress,
-    Value, WorldView,
+    Value,
 };
 
-impl<P: Protocol> Simulation for World<P> {
+impl<P: Protocol> HasKernel for World<P> {
     fn kernel(&self) -> &Kernel {
         &self.kernel
     }
 
+    fn history_mut(&mut self) -> &mut History {
+        &mut self.kernel.history
+    }
+}
+
+impl<P: Protocol> Simulation for World<P> {
     fn next_event_at(&self) -> Option<Micros> {
         self.kernel.queue.peek().map(|entry| entry.at)
     }
@@ -42,7 +49,6 @@ impl<P: Protocol> Simulation for World<P> {
     fn advance_to(&mut self, until: Micros) {
         debug_assert!(self.next_event_at().is_none_or(|at| at >= until), "an event would be passed over");
         self.kernel.advance_to(until.max(self.kernel.now));
-        self.kernel.metrics.advance(self.kernel.now);
     }
 
     fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes {
@@ -90,15 +96,7 @@ impl<P: Protocol> Simulation for World<P> {
     }
 
     fn replication(&self) -> Option<Replication<'_>> {
-        self.checker.replication(&WorldView {
-            now: self.kernel.now,
-            topology: self.kernel.topology,
-            processes: &self.processes,
-            disks: &self.disks,
-            incarnations: &self.incarnations,
-            settings: &self.settings,
-            kernel: &self.kernel,
-        })
+        self.checker.replication(&self.checker_view())
     }
 
     fn message_kinds(&self) -> &'static [MessageKind] {
@@ -171,10 +169,6 @@ impl<P: Protocol> Simulation for World<P> {
 
     fn set_invariant_checks(&mut self, enabled: bool) {
         self.checks_enabled = enabled;
-    }
-
-    fn history_mut(&mut self) -> &mut History {
-        &mut self.kernel.history
     }
 
     fn checkpoint(&mut self) -> Box<dyn Simulation> {

@@ -256,19 +256,14 @@ impl<P: Protocol> World<P> {
     /// Refreshes a process's cached role state and records any change.
     #[inline]
     pub(super) fn update_role_state(&mut self, slot: usize) {
-        if self.kernel.role_states[slot] != self.current_role_state(slot) {
-            self.record_role_change(slot);
+        let role_state = self.processes[slot].as_ref().map_or_else(RoleState::default, P::role_state);
+        if self.kernel.role_states[slot] != role_state {
+            self.record_role_change(slot, role_state);
         }
     }
 
-    #[inline]
-    fn current_role_state(&self, slot: usize) -> RoleState {
-        self.processes[slot].as_ref().map_or_else(RoleState::default, P::role_state)
-    }
-
     #[inline(never)]
-    fn record_role_change(&mut self, slot: usize) {
-        let role_state = self.current_role_state(slot);
+    fn record_role_change(&mut self, slot: usize, role_state: RoleState) {
         let previous = std::mem::replace(&mut self.kernel.role_states[slot], role_state);
         self.kernel.runtimes[slot].suspends_work = self.processes[slot].as_ref().is_some_and(P::suspends_work);
         self.kernel.sync_worker(slot);
@@ -279,7 +274,7 @@ impl<P: Protocol> World<P> {
             if self.processes[slot].is_some() {
                 self.kernel.record(process, EventKind::RoleChanged(role_state));
             }
-            self.update_metrics(slot);
+            self.update_leadership(slot);
             if role_state.role == Role::Leader {
                 self.detect_lost_writes(process, None);
                 self.check_leader_for_lost_writes(slot);
@@ -287,17 +282,17 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    pub(super) fn update_metrics(&mut self, slot: usize) {
+    pub(super) fn update_leadership(&mut self, slot: usize) {
         let kernel = &mut self.kernel;
         let (topology, members) = (kernel.topology, kernel.members);
-        kernel.metrics.update(kernel.now, slot, topology, members, &kernel.role_states, &kernel.statuses);
+        kernel.leadership.update(kernel.now, slot, topology, members, &kernel.role_states, &kernel.statuses);
         kernel.changes.role_states = true;
         kernel.changes.leadership = true;
     }
 
     /// Adopts this process's view of the membership if it is the latest leader, or if no leader has been elected yet.
     pub(super) fn update_members(&mut self, slot: usize) {
-        let (role_state, highest_term) = (&self.kernel.role_states[slot], self.kernel.metrics.highest_term);
+        let (role_state, highest_term) = (&self.kernel.role_states[slot], self.kernel.leadership.highest_term);
         let is_authoritative =
             highest_term.is_none() || role_state.role == Role::Leader && role_state.term >= highest_term;
         if is_authoritative
@@ -305,7 +300,7 @@ impl<P: Protocol> World<P> {
             && self.kernel.members != members
         {
             self.kernel.members = members;
-            self.update_metrics(slot);
+            self.update_leadership(slot);
         }
     }
 }

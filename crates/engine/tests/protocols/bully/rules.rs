@@ -41,7 +41,7 @@ fn single_node_becomes_coordinator_without_messages() {
     let mut cluster = TestCluster::<Bully>::new(1, BullySettings::default());
     cluster.run_for(ms(5_000));
     assert_eq!(cluster.leaders(), [n(1)]);
-    assert!(cluster.world.kernel().counts_by_kind.iter().all(|tally| tally.sent == 0));
+    assert_eq!(cluster.world.sim().total_message_counts().sent, 0);
 }
 
 #[test]

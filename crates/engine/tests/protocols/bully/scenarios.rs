@@ -127,7 +127,7 @@ fn flapping_highest_node_takes_over_each_time() {
         cluster.restart(n(5)).run_for(ms(100));
         assert_eq!(cluster.leaders(), [n(5)]);
     }
-    assert!(cluster.world.kernel().metrics.tenures.len() >= 20, "leadership should keep changing");
+    assert!(cluster.world.sim().facts().tenures().len() >= 20, "leadership should keep changing");
     cluster.assert_no_violations();
 }
 

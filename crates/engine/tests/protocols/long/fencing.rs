@@ -31,7 +31,7 @@ struct LedgerChecker {
 impl LedgerChecker {
     /// Checks the ledger rows added since the previous call.
     fn check_new_rows<P: Protocol>(&mut self, chaos: &Chaos<P>) {
-        let store = &chaos.world.kernel().store;
+        let store = chaos.world.sim().store();
         let new_rows = (store.entry_count - self.rows_seen) as usize;
         assert!(new_rows <= store.ledger.len(), "{new_rows} rows in one batch exceed the ledger's capacity");
         for row in store.ledger.iter().skip(store.ledger.len() - new_rows) {
@@ -80,7 +80,7 @@ fn check_fencing<P: Protocol>(settings: P::Settings, job: Job, grants_tokens: bo
             _ => {}
         }
     }
-    let store = &chaos.world.kernel().store;
+    let store = chaos.world.sim().store();
     let stats = store.stats;
     let is_exercised = stats.accepted > 500 && checker.refused > 0 && checker.holders.len() > 10;
     assert!(is_exercised, "the run did not exercise fencing");

@@ -30,7 +30,7 @@ impl FaultInjector {
     }
 
     fn random_target(&mut self) -> Target {
-        let nodes = u64::from(self.world.kernel().topology.nodes);
+        let nodes = u64::from(self.world.sim().topology().nodes);
         match self.between(0, 5) {
             0 => Target::Leader,
             1 => Target::OldLeader,
@@ -80,7 +80,7 @@ impl FaultInjector {
     }
 
     fn run(&mut self, steps: u64) {
-        while self.world.kernel().steps < steps {
+        while self.world.sim().step_count() < steps {
             let fault = self.random_fault();
             self.world.inject(Initiator::Script, &fault);
             for _ in 0..self.between(1, 60) {
@@ -93,12 +93,12 @@ impl FaultInjector {
     #[track_caller]
     fn assert_invariants(&self) {
         let violated = self.world.invariants().iter().find(|status| matches!(status.verdict, Verdict::Violated(_)));
-        assert!(violated.is_none(), "seed {}: {violated:?}", self.world.kernel().seed);
+        assert!(violated.is_none(), "seed {}: {violated:?}", self.world.sim().seed());
     }
 
     /// Repairs all faults and asserts that a majority follows a leader within a minute.
     fn recover(&mut self) {
-        let topology = self.world.kernel().topology;
+        let topology = self.world.sim().topology();
         self.world.inject(Initiator::Script, &Fault::Heal);
         for node in topology.nodes().map(Target::Process) {
             for fault in [Fault::Restart(node), Fault::Resume(node, ResumeOrder::Random), Fault::Drift(node, 0)] {
@@ -106,7 +106,7 @@ impl FaultInjector {
             }
         }
         let deadline = self.world.now() + ms(60_000);
-        while !self.world.kernel().metrics.has_quorum_leader() {
+        while !self.world.sim().facts().has_followed_leader() {
             assert!(self.world.now() < deadline, "no leader one minute after recovery");
             self.world.step();
         }
@@ -116,7 +116,7 @@ impl FaultInjector {
 fn run_random_faults(nodes: u8, seed: u64, settings: Settings, events: u64) {
     let mut injector = FaultInjector::new(nodes, seed, settings);
     injector.run(events);
-    let elections = injector.world.kernel().metrics.tenures.len();
+    let elections = injector.world.sim().facts().tenures().len();
     injector.recover();
     assert!(elections > 100, "only {elections} elections");
     for status in injector.world.invariants().iter().filter(|status| status.invariant.guaranteed) {

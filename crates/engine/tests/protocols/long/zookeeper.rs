@@ -1,7 +1,7 @@
 //! The recipe's invariants hold for a million random events with every fault that it tolerates.
 
 use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
-use conclave_engine::sim::{MILLISECOND, SECOND, Simulation, WorldConfig};
+use conclave_engine::sim::{MILLISECOND, SECOND, WorldConfig};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 
 fn run_random_faults(nodes: u8, seed: u64, settings: RecipeSettings) {
@@ -17,8 +17,8 @@ fn run_random_faults(nodes: u8, seed: u64, settings: RecipeSettings) {
     chaos.assert_no_violations();
     chaos.recover(120 * SECOND);
     chaos.assert_no_violations();
-    assert!(!chaos.world.kernel().metrics.has_multiple_leaders());
-    assert!(chaos.world.kernel().metrics.has_quorum_leader(), "no leader after recovery");
+    assert!(!chaos.world.sim().facts().has_rival_claims());
+    assert!(chaos.world.sim().facts().has_followed_leader(), "no leader after recovery");
 }
 
 #[test]

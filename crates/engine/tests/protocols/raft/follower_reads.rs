@@ -3,7 +3,7 @@
 
 use super::membership::{HEAL, TIMEOUT_1, TIMEOUT_2, WRITE, isolate, run_raft};
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::{MILLISECOND, RequestOutcome, Simulation, WorldConfig, check_linearizability};
+use conclave_engine::sim::{MILLISECOND, RequestOutcome, WorldConfig, check_linearizability};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::run_summary::{SummaryJson, play};
 
@@ -114,12 +114,12 @@ fn follower_reads_are_never_stale_under_faults() {
         let mut chaos = Chaos::new(config, seed, AllowedFaults::ALL);
         chaos.run(8_000);
         chaos.assert_no_violations();
-        let kernel = chaos.world.kernel();
-        assert_eq!(check_linearizability(&kernel.clients).stale_reads, [], "{seed}");
-        let has_led = |node| kernel.metrics.tenures.iter().any(|tenure| tenure.process == node);
+        let sim = chaos.world.sim();
+        assert_eq!(check_linearizability(sim.clients()).stale_reads, [], "{seed}");
+        let has_led = |node| sim.facts().tenures().iter().any(|tenure| tenure.process == node);
         let is_read = |outcome| matches!(outcome, RequestOutcome::Read { .. });
         answered_by_followers +=
-            kernel.clients.all().filter(|(_, request)| is_read(request.outcome) && !has_led(request.process)).count();
+            sim.clients().all().filter(|(_, request)| is_read(request.outcome) && !has_led(request.process)).count();
     }
     assert!(answered_by_followers > 20, "{answered_by_followers}");
 }

@@ -41,6 +41,6 @@ fn stale_leader_violates_no_invariant() {
     cluster.run_for(ms(200)).isolate(old);
     cluster.step_until("a second leader", |cluster| cluster.leaders().len() == 2);
     cluster.run_for(ms(1_000));
-    assert!(cluster.world.kernel().metrics.multi_leader >= ms(1_000));
+    assert!(cluster.world.sim().facts().time_with_rival_claims() >= ms(1_000));
     cluster.assert_no_violations();
 }

@@ -37,7 +37,7 @@ fn is_within(actual: f64, published: f64, percent: f64) -> bool {
 /// Runs until there is a leader and returns the time, or `limit` if no leader is elected by then.
 fn run_until_leader(world: &mut World<Raft>, limit: Micros) -> Micros {
     let has_leader =
-        |world: &World<Raft>| world.kernel().metrics.tenures.last().is_some_and(|tenure| tenure.until.is_none());
+        |world: &World<Raft>| world.sim().facts().tenures().last().is_some_and(|tenure| tenure.until.is_none());
     while !has_leader(world) {
         if world.next_event_at().is_none_or(|at| at > limit) {
             return limit;
@@ -169,7 +169,7 @@ fn split_vote_percent(nodes: u8, up: u8, latency_percent: u64) -> f64 {
     let split = (1..=runs).filter(|&seed| {
         world.restart(seed);
         run_until_leader(&mut world, 100 * SECOND);
-        world.kernel().role_states.iter().filter_map(|role_state| role_state.term).any(|term| term.number > 1)
+        world.sim().facts().highest_term().is_some_and(|term| term.number > 1)
     });
     split.count() as f64 / runs as f64 * 100.0
 }
@@ -192,8 +192,7 @@ fn same_tick_percent(nodes: u8) -> f64 {
     let runs = 4_000;
     let collisions = (1..=runs).filter(|&seed| {
         world.restart(seed);
-        let due = |slot| world.kernel().timers.state(slot, 0).map(|state| state.due);
-        let deadlines: Vec<_> = (0..usize::from(nodes)).filter_map(due).collect();
+        let deadlines: Vec<_> = world.sim().nodes().filter_map(|node| node.timer_due_at(0)).collect();
         let first = deadlines.iter().min();
         deadlines.iter().filter(|due| Some(*due) == first).count() > 1
     });

@@ -272,10 +272,10 @@ fn idle_cluster_state_does_not_grow() {
     let leader = cluster.wait_for_leader();
     cluster.run_for(ms(2_000));
     let before = cluster.process(leader).clone();
-    let in_flight = cluster.world.kernel().flights.len();
+    let in_flight = cluster.world.sim().peak_undelivered();
     cluster.run_for(ms(600_000));
     assert_eq!(*cluster.process(leader), before, "the same state, ten minutes later");
-    assert!(cluster.world.kernel().flights.len() <= in_flight + 8);
+    assert!(cluster.world.sim().peak_undelivered() <= in_flight + 8);
 }
 
 #[test]

@@ -19,7 +19,7 @@ fn cluster(up: u8, latency: (Micros, Micros)) -> World<Raft> {
 
 /// Runs until some server has `role` and returns the time.
 fn run_until_role(world: &mut World<Raft>, role: Role) -> Micros {
-    while !world.kernel().role_states.iter().any(|role_state| role_state.role == role) {
+    while !world.sim().nodes().any(|node| node.role() == role) {
         world.step();
     }
     world.now()
@@ -31,7 +31,7 @@ fn split_vote_percent(up: u8) -> f64 {
     let split = (1..=RUNS).filter(|&seed| {
         world.restart(seed);
         run_until_role(&mut world, Role::Leader);
-        world.kernel().role_states.iter().filter_map(|role_state| role_state.term).any(|term| term.number > 1)
+        world.sim().facts().highest_term().is_some_and(|term| term.number > 1)
     });
     split.count() as f64 / RUNS as f64 * 100.0
 }

@@ -1,7 +1,7 @@
 //! The `elasticsearch` preset changes masters only where ZenDiscovery.java does (B-11).
 
 use conclave_engine::protocols::bully::{Bully, BullySettings};
-use conclave_engine::sim::{MILLISECOND, SECOND, Simulation, WorldConfig};
+use conclave_engine::sim::{MILLISECOND, SECOND, WorldConfig};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::run_summary::{SummaryJson, play};
 
@@ -91,7 +91,7 @@ fn cluster_agrees_on_one_master_after_random_faults() {
         chaos.run(10_000);
         chaos.recover(20 * SECOND);
         chaos.assert_no_violations();
-        let states = &chaos.world.kernel().role_states[..5];
-        assert!(states.iter().all(|state| state.leader.is_some() && state.leader == states[0].leader), "seed {seed}");
+        let leaders: Vec<_> = chaos.world.sim().nodes().map(|node| node.known_leader()).collect();
+        assert!(leaders.iter().all(|&leader| leader.is_some() && leader == leaders[0]), "seed {seed}");
     }
 }

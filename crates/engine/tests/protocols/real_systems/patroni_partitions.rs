@@ -264,5 +264,5 @@ fn databases_are_simulated_without_invariant_checks() {
     let mut world = recording.scenario.open_with_history(1).expect("a valid scenario");
     world.set_invariant_checks(false);
     headless::run(world.as_mut(), &mut Scheduler::new(&recording), &[], 100 * SECOND, |_| true);
-    assert_eq!(world.kernel().leaders().nodes().map(|node| node.number()).collect::<Vec<_>>(), [2]);
+    assert_eq!(world.facts().acting_leaders().nodes().map(|node| node.number()).collect::<Vec<_>>(), [2]);
 }

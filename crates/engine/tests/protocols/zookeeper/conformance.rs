@@ -4,7 +4,7 @@ use conclave_engine::protocols::zookeeper::RecipeSettings;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
     Event, EventKind, FIRST_STORE_KIND, Fault, Initiator, Micros, ProcessId, ResumeOrder, STORE_KINDS, Simulation,
-    Status, Target,
+    Target,
 };
 use conclave_formats::document::parse_scenario;
 use conclave_test_support::cluster::{ms, n};
@@ -146,8 +146,8 @@ fn earlier_children_do_not_block_election() {
     let recording = parse_scenario(json).expect("a valid scenario file");
     let mut world = recording.scenario.open().expect("a valid scenario");
     world.run_until(ms(5_000));
-    let kernel = world.kernel();
-    let mut role_states = kernel.topology.nodes().map(|node| kernel.role_states[kernel.topology.slot(node)]);
+    let sim = world.as_ref();
+    let mut role_states = sim.topology().nodes().map(|node| sim.node(node).role_state());
     let token = role_states.find(|state| state.role == Role::Leader).expect("a leader").token.expect("a token");
     assert!(token.number > 40);
     let queue = world.inspect(ProcessId::Server(1)).log;
@@ -166,8 +166,8 @@ fn run_stale_leader(fenced: bool) -> Box<dyn Simulation> {
     let mut run = ScenarioRun::new(&recording.scenario);
     run.run_until(ms(12_500));
     let mut world = run.sim;
-    let kernel = world.kernel();
-    let paused = kernel.topology.nodes().find(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Paused);
+    let sim = world.as_ref();
+    let paused = sim.topology().nodes().find(|&node| sim.node(node).is_paused());
     let resume = Fault::Resume(Target::Process(paused.expect("a paused leader")), ResumeOrder::TimersFirst);
     world.inject(Initiator::Script, &resume);
     world.run_until(ms(16_000));
@@ -177,9 +177,9 @@ fn run_stale_leader(fenced: bool) -> Box<dyn Simulation> {
 #[test]
 fn fencing_store_rejects_stale_leaders_write() {
     let world = run_stale_leader(true);
-    assert!(world.kernel().message_counts(fenced_kind()).sent > 0);
+    assert!(world.message_counts(fenced_kind()).sent > 0);
     let world = run_stale_leader(false);
-    assert_eq!(world.kernel().message_counts(fenced_kind()).sent, 0);
+    assert_eq!(world.message_counts(fenced_kind()).sent, 0);
 }
 
 fn fenced_kind() -> u8 {

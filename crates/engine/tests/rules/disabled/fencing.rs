@@ -15,11 +15,11 @@ fn race(fencing: FencingMode) -> Box<dyn Simulation> {
 
 #[test]
 fn fence_on_one_resource_does_not_protect_another() {
-    let stats = race(FencingMode::On).kernel().store.stats;
+    let stats = race(FencingMode::On).store().stats;
     assert_eq!((stats.lost_updates, stats.rejected), (0, 1), "the fenced resource rejects the delayed write");
 
     let unfenced = race(FencingMode::RaisedElsewhere);
-    let store = &unfenced.kernel().store;
+    let store = unfenced.store();
     assert_eq!((store.stats.lost_updates, store.stats.rejected), (1, 0), "`raised_elsewhere`: {:?}", store.stats);
     let overwritten = store.last_corruption.and_then(|row| row.conflict).expect("a lost write");
     assert_ne!(Some(overwritten.writer), store.last_corruption.map(|row| row.writer));

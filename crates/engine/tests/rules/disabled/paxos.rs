@@ -2,7 +2,7 @@
 
 use conclave_engine::protocols::paxos::{Mode, Paxos, PaxosSettings, Switch};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Fault, Flight, FlightState, MembershipChange, SECOND, Simulation, Target};
+use conclave_engine::sim::{Fault, Flight, MembershipChange, SECOND, Simulation, Target};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::paxos_fixtures::{ballot, disk};
 
@@ -210,8 +210,8 @@ fn lease_must_start_when_the_heartbeat_is_sent() {
         cluster.request(n(1), "v").run_for(ms(500));
         // Delay the last heartbeat replies by 700 ms, and block all later messages.
         cluster.step_until("both replies are in flight", |cluster| {
-            let is_reply = |flight: &&Flight| flight.message.kind == 6 && flight.state == FlightState::InFlight;
-            cluster.world.kernel().flights.iter().filter(is_reply).count() == 2
+            let is_reply = |flight: &&Flight| flight.message.kind == 6;
+            cluster.world.sim().messages_in_flight().filter(is_reply).count() == 2
         });
         cluster.delay("heartbeat_reply", 2, 1, ms(700));
         cluster.delay("heartbeat_reply", 3, 1, ms(700));

@@ -3,8 +3,8 @@
 
 use conclave_engine::protocols::raft::{Disk, Invariants, Raft, Settings, Switch};
 use conclave_engine::sim::{
-    Fault, InvariantChecker, InvariantStatus, Kernel, MILLISECOND, MessageSelector, NetworkConfig, PauseConfig, SECOND,
-    SettingScope, Settings as _, Target, Topology, Value, Verdict, Verdicts, WorldView, field_by_id,
+    Fault, InvariantChecker, InvariantStatus, MILLISECOND, MessageSelector, NetworkConfig, SECOND, SettingScope,
+    Settings as _, Simulation, Target, Topology, Value, Verdict, Verdicts, World, WorldConfig, field_by_id,
 };
 use conclave_test_support::cluster::{TestCluster, ms, n, target};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
@@ -174,17 +174,11 @@ fn check_invariants(servers: &[&RaftHarness]) -> Vec<&'static str> {
     let settings: Vec<_> = servers.iter().map(|server| server.settings.clone()).collect();
     let topology = Topology { nodes: servers.len() as u8, servers: 0 };
     let (mut checker, mut verdicts) = (Invariants::default(), Verdicts::new(Invariants::INVARIANTS, false));
-    let (network, pauses) = (NetworkConfig::default(), PauseConfig::default());
-    let kernel = Kernel::new(topology, network, pauses, 1, 8);
-    let view = WorldView {
-        now: 0,
-        topology,
-        processes: &processes,
-        disks: &disks,
-        incarnations: &[1, 1, 1],
-        settings: &settings,
-        kernel: &kernel,
-    };
+    let world = World::new(WorldConfig::new(topology.nodes, 1, settings[0].clone()));
+    let mut view = world.checker_view();
+    view.processes = &processes;
+    view.disks = &disks;
+    view.settings = &settings;
     for process in topology.nodes() {
         checker.check(&view, process, &mut verdicts);
     }

@@ -137,7 +137,7 @@ fn with_workload(rules: &[Switch], nodes: u8) -> Contenders {
 
 /// The number of writes from `node` that the store accepted.
 fn accepted_from(contenders: &Contenders, node: u8) -> usize {
-    let rows = contenders.world.kernel().store.ledger.iter();
+    let rows = contenders.world.sim().store().ledger.iter();
     rows.filter(|row| row.writer == n(node) && row.outcome == WriteOutcome::Accepted).count()
 }
 

@@ -42,12 +42,11 @@ impl Run<'_> {
         let mut sim = scenario.open().ok()?;
         sim.set_invariant_checks(false);
         run(sim.as_mut(), &mut Scheduler::new(&self.recording), actions, HOUR, |sim| {
-            let kernel = sim.kernel();
-            let is_over_limit = kernel.steps * step_cost > MAX_STEPS / ELECTION_SHARE || is_overloaded(kernel);
-            kernel.metrics.tenures.is_empty() && !is_over_limit
+            let is_over_limit = sim.step_count() * step_cost > MAX_STEPS / ELECTION_SHARE || is_overloaded(sim);
+            !sim.facts().has_had_leader() && !is_over_limit
         });
-        *steps += sim.kernel().steps * step_cost;
-        sim.kernel().metrics.tenures.first().map(|tenure| tenure.process)
+        *steps += sim.step_count() * step_cost;
+        sim.facts().tenures().first().map(|tenure| tenure.process)
     }
 }
 

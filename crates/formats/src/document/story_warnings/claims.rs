@@ -72,7 +72,7 @@ impl Checker<'_> {
         {
             return None;
         }
-        let tenures = self.trace.sim.kernel().metrics.tenures.iter();
+        let tenures = self.trace.sim.facts().tenures().iter();
         let mut leaders = tenures.rev().filter(|tenure| tenure.from <= at).map(|tenure| tenure.process);
         let winner = leaders.next().filter(|winner| !named.contains(winner))?;
         let excused = [leaders.find(|&node| node != winner), action.and_then(|action| self.trace.lines[action].target)];
@@ -86,7 +86,7 @@ impl Checker<'_> {
         let (winner, actual) = (values.leader?, values.term?.number);
         let terms = self.named_terms(&text);
         let had_leader = |number: u64| {
-            sim.kernel().metrics.tenures.iter().any(|it| it.from <= at && it.term.is_some_and(|it| it.number == number))
+            sim.facts().tenures().iter().any(|it| it.from <= at && it.term.is_some_and(|it| it.number == number))
         };
         let is_winners = |number: u64| {
             let name = self.name(winner).to_lowercase();
@@ -101,12 +101,12 @@ impl Checker<'_> {
     /// The terms in a lowercase `text`. A fencing token is the term, unless the store grants it.
     pub(super) fn named_terms<'a>(&self, text: &'a str) -> Vec<(&'a str, u64)> {
         let mut terms = numbered(text, &TERM_NOUNS);
-        terms.retain(|&(noun, _)| noun != "token" || !self.trace.sim.kernel().store.config.grants_tokens);
+        terms.retain(|&(noun, _)| noun != "token" || !self.trace.sim.store().config.grants_tokens);
         terms
     }
 
     fn wrong_leader(&self, index: usize, text: &str, at: Micros) -> Option<String> {
-        let tenures = &self.trace.sim.kernel().metrics.tenures;
+        let tenures = self.trace.sim.facts().tenures();
         // A caption before the first election speaks of its winner.
         let begun = tenures.get(..tenures.partition_point(|tenure| tenure.from <= at).max(1))?;
         let latest = begun.last()?;

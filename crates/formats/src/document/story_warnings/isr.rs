@@ -2,13 +2,13 @@
 
 use super::Checker;
 use super::wording::{clauses, has_phrase};
-use conclave_engine::sim::{CoordinationState, NodeSet, ProcessId, Simulation};
+use conclave_engine::sim::{CoordinationState, NodeSet, Simulation};
 
 const SHRINKS: &str = "isr shrinks,isr has shrunk,shrinks the isr,isr drops to,isr is down to,isr schrumpft";
 
 /// `None` for other algorithms.
 pub(super) fn current_isr(sim: &dyn Simulation) -> Option<NodeSet> {
-    match (sim.kernel().topology.servers > 0).then(|| sim.inspect(ProcessId::Server(1)).coordination)?? {
+    match sim.service_record()? {
         CoordinationState::Partition { in_sync, .. } => Some(in_sync.into_iter().collect()),
         _ => None,
     }

@@ -16,14 +16,15 @@ const DONE_WORDS: [&str; 8] = ["finish", "after", "done", "complete", "sold", "n
 impl Checker<'_> {
     /// The warning for the caption `index`, which appears at the time `at`, if its `text` has the wrong number.
     pub(super) fn wrong_number(&self, index: usize, text: &str, at: Micros) -> Option<String> {
-        let (text, job) = (text.to_lowercase(), self.trace.sim.kernel().workload.job);
+        let text = text.to_lowercase();
+        let job = self.trace.sim.workload().job;
         let items = named_items(&text, job);
         let &(item, named) = items.first()?;
         let names = |number: u64| items.iter().any(|&(_, named)| named == number);
         let has_any = |words: &[&str]| words.iter().any(|&word| text.contains(word));
         let player = player_at(self.recording, at).ok()?;
-        let kernel = player.sim().kernel();
-        if let Some(task) = self.paused_with(index).and_then(|node| kernel.current_task(node)) {
+        let sim = player.sim();
+        if let Some(task) = self.paused_with(index).and_then(|node| sim.node(node).work().task()) {
             let actual = display_number(job, task);
             let is_right = names(actual) || has_any(&DONE_WORDS) && names(actual.saturating_sub(1));
             return (!is_right).then(|| t!("error-caption-wrong-paused-item", item, named, actual));
@@ -32,7 +33,7 @@ impl Checker<'_> {
         let is_bad = |outcome: WriteOutcome| {
             matches!(outcome, WriteOutcome::Rejected | WriteOutcome::Stale | WriteOutcome::Overwrote)
         };
-        let writes = kernel.store.ledger.iter().filter(|write| write.at >= since && is_bad(write.outcome));
+        let writes = sim.store().ledger.iter().filter(|write| write.at >= since && is_bad(write.outcome));
         let numbers: Vec<u64> = writes.map(|write| display_number(job, write.number)).collect();
         let actual = *numbers.first()?;
         (!numbers.iter().any(|&number| names(number)))

@@ -9,10 +9,8 @@ use crate::replay::player_at;
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::ScriptLine;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::facts::{Fate, Write, Writes};
-use conclave_engine::sim::{
-    MILLISECOND, Micros, NodeSet, ProcessId, RequestOutcome, Simulation, Status, Target, Tenure,
-};
+use conclave_engine::sim::facts::{Fate, Write};
+use conclave_engine::sim::{MILLISECOND, Micros, NodeSet, ProcessId, RequestOutcome, Simulation, Tenure};
 use conclave_text::t;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -71,27 +69,26 @@ impl Checker<'_> {
 
     /// The words of `text` that `stretch` contradicts.
     fn false_outcome(&self, text: &str, stretch: &Stretch) -> Option<String> {
-        let kernel = stretch.sim.kernel();
+        let sim = stretch.sim;
         let about_node = |node: ProcessId| {
             let mut untrue = stretch.facts(node).into_iter().filter(|&(_, is_true)| !is_true);
             untrue.find_map(|(phrases, _)| find_claim(text, &self.name(node), phrases))
         };
         let about_term = |clause: &String| {
-            let terms = kernel.role_states.iter().map(|state| state.term).chain([kernel.metrics.highest_term]);
+            let terms = sim.facts().tenures().iter().map(|tenure| tenure.term).chain([sim.facts().highest_term()]);
             // A pre-candidate asks for the next term.
             let has_candidate = stretch.roles.iter().any(|&(_, role)| role == Role::Candidate);
             let highest = terms.max().flatten().map(|term| term.number + u64::from(has_candidate));
             let is_token =
-                |number| kernel.metrics.tenures.iter().any(|it| it.term.is_some_and(|it| it.number == number));
+                |number| sim.facts().tenures().iter().any(|it| it.term.is_some_and(|it| it.number == number));
             let is_wrong = |&(noun, named): &(&str, u64)| {
                 highest.is_some_and(|it| named > it || noun == "token" && !is_token(named))
             };
             self.named_terms(&clause.to_lowercase()).iter().any(is_wrong)
         };
-        let writes = Writes::of(stretch.sim).requests;
-        let own =
-            writes.iter().rfind(|it| kernel.clients.request(it.id).is_some_and(|it| it.invoked.0 == stretch.from));
-        let wrong_node = kernel.topology.nodes().filter(|_| stretch.sim.elects_leader()).find_map(about_node);
+        let writes = stretch.sim.facts().writes().requests;
+        let own = writes.iter().rfind(|it| sim.clients().request(it.id).is_some_and(|it| it.invoked.0 == stretch.from));
+        let wrong_node = sim.topology().nodes().filter(|_| stretch.sim.elects_leader()).find_map(about_node);
         wrong_node.or_else(|| self.false_isr_claim(text, &stretch.isrs)).or_else(|| {
             clauses(text)
                 .into_iter()
@@ -130,10 +127,8 @@ impl Stretch<'_> {
         let observe = |sim: &dyn Simulation| {
             let changed = isrs.borrow().last().and_then(|last| current_isr(sim).filter(|isr| isr != last));
             isrs.borrow_mut().extend(changed);
-            let kernel = sim.kernel();
-            let slots = kernel.topology.nodes().map(|node| (node, kernel.topology.slot(node)));
-            let running = slots.filter(|&(_, slot)| kernel.statuses[slot] != Status::Down);
-            roles.borrow_mut().extend(running.map(|(node, slot)| (node, kernel.role_states[slot].role)));
+            let live = sim.nodes().filter(|node| !node.is_down());
+            roles.borrow_mut().extend(live.map(|node| (node.id(), node.role())));
             false
         };
         observe(player.sim());
@@ -143,15 +138,15 @@ impl Stretch<'_> {
     }
 
     fn misstates_election(&self, clause: &str) -> bool {
-        let tenures = &self.sim.kernel().metrics.tenures;
+        let tenures = self.sim.facts().tenures();
         has_phrase(clause, FAILOVER) && !has_phrase(clause, NEGATIONS) && tenures.len() < 2
             || has_phrase(clause, NO_FAILOVER) && tenures.iter().skip(1).any(|tenure| tenure.from > self.from)
     }
 
     /// Each group of phrases, and whether it is true of `node`.
     fn facts(&self, node: ProcessId) -> [(&'static str, bool); 10] {
-        let (sim, kernel) = (self.sim, self.sim.kernel());
-        let tenures = || kernel.metrics.tenures.iter().filter(|it| it.until.is_none_or(|until| until >= self.from));
+        let sim = self.sim;
+        let tenures = || self.sim.facts().tenures().iter().filter(|it| it.until.is_none_or(|until| until >= self.from));
         let leads = tenures().any(|tenure| tenure.process == node);
         let is_won = |tenure: &&Tenure| tenure.from >= self.from;
         let winners: Vec<ProcessId> = tenures().filter(is_won).map(|tenure| tenure.process).collect();
@@ -165,11 +160,11 @@ impl Stretch<'_> {
             (LEADS, leads),
             (STILL_LEADS, leads),
             (WINS, winners.contains(&node) || leads && winners.is_empty()),
-            (STAYS, kernel.leaders().contains(node)),
-            (STEPS_DOWN, follows && kernel.metrics.tenures.iter().any(just_ended)),
+            (STAYS, self.sim.facts().acting_leaders().contains(node)),
+            (STEPS_DOWN, follows && self.sim.facts().tenures().iter().any(just_ended)),
             (FOLLOWS, follows),
             (CAMPAIGNS, was(Role::Candidate) || leads),
-            (CATCHES_UP, kernel.resolve(Target::Leader).is_none_or(|leader| length(leader) == length(node))),
+            (CATCHES_UP, self.sim.leader().is_none_or(|leader| length(leader) == length(node))),
             (LEAVES_ISR, is_in_sync != Some(true)),
             (JOINS_ISR, is_in_sync != Some(false)),
         ]

@@ -5,7 +5,7 @@ use crate::document::scenario::first_leader::process_name;
 use crate::document::scenario::script::standard_condition_name;
 use conclave_engine::playback::ScriptTrace;
 use conclave_engine::scenarios::{Condition, ScriptLine, Trigger};
-use conclave_engine::sim::{Fault, FencingMode, Job, Micros, NodeSet, ProcessId, Status, WriteOutcome, field_by_id};
+use conclave_engine::sim::{Fault, FencingMode, Micros, NodeSet, ProcessId, Status, WriteOutcome, field_by_id};
 use conclave_text::{format_node_set, t, with_names};
 
 impl Checker<'_> {
@@ -34,17 +34,18 @@ impl Checker<'_> {
     }
 
     fn cause_in_settings(&self, condition: Condition) -> Option<String> {
-        let (scenario, kernel) = (&self.recording.scenario, self.trace.sim.kernel());
-        if condition.needs_workload() && kernel.workload.job == Job::None {
+        let scenario = &self.recording.scenario;
+        let sim = self.trace.sim.as_ref();
+        if condition.needs_workload() && !sim.has_workload() {
             return Some(t!("error-cause-no-work").into());
         }
-        if condition != Condition::WriteRejected || kernel.store.stats.rejected > 0 {
+        if condition != Condition::WriteRejected || sim.store().stats.rejected > 0 {
             return None;
         }
-        if kernel.store.config.fencing == FencingMode::Off {
+        if sim.store().config.fencing == FencingMode::Off {
             return Some(t!("error-cause-fencing-off").into());
         }
-        let has_tokens = scenario.has_tokens() || !kernel.store.tokens.is_empty() || kernel.store.config.grants_tokens;
+        let has_tokens = scenario.has_tokens() || !sim.store().tokens.is_empty() || sim.store().config.grants_tokens;
         let has_sequencer = field_by_id(scenario.algorithm.fields(), "sequencer").is_some();
         let fix = if has_sequencer { "settings: { sequencer: true }" } else { "store: { grants_tokens: true }" };
         (!has_tokens).then(|| t!("error-cause-no-tokens", fix))
@@ -71,12 +72,13 @@ impl Checker<'_> {
 
     /// Adds the nodes that a partition has cut off from the service at the end of `trace`, which is easy to overlook.
     fn with_service_note(&self, cause: String, trace: &ScriptTrace) -> String {
-        let (kernel, service) = (trace.sim.kernel(), ProcessId::Server(1));
+        let sim = trace.sim.as_ref();
+        let service = ProcessId::Server(1);
         let has_partition = self.recording.scenario.script.iter().any(|it| matches!(it.action, Fault::Partition(_)));
-        if !has_partition || kernel.topology.servers != 1 {
+        if !has_partition || sim.topology().servers != 1 {
             return cause;
         }
-        let nodes: NodeSet = kernel.topology.nodes().filter(|&node| kernel.network.is_cut(node, service)).collect();
+        let nodes: NodeSet = sim.topology().nodes().filter(|&node| sim.network().is_cut(node, service)).collect();
         if nodes.is_empty() {
             return cause;
         }
@@ -99,14 +101,14 @@ impl Checker<'_> {
 
     /// `since` is the time up to which the condition ignores elections and writes.
     fn cause_in_run(&self, condition: Condition, since: Option<Micros>) -> Option<String> {
-        let kernel = self.trace.sim.kernel();
+        let sim = self.trace.sim.as_ref();
         let name = |process| process_name(process, &self.recording.scenario);
-        let stats = kernel.store.stats;
-        let Some(latest) = kernel.metrics.tenures.last() else {
+        let stats = sim.store().stats;
+        let Some(latest) = sim.facts().tenures().last() else {
             return (condition != Condition::SplitVote).then(|| t!("error-cause-never-a-leader").into());
         };
-        let earlier_leaders = || kernel.metrics.tenures.iter().map(|it| it.process).filter(|&it| it != latest.process);
-        let has_status = |status| move |node: &ProcessId| kernel.statuses[kernel.topology.slot(*node)] == status;
+        let earlier_leaders = || sim.facts().tenures().iter().map(|it| it.process).filter(|&it| it != latest.process);
+        let has_status = |status| move |node: &ProcessId| sim.node(*node).status() == status;
         match condition {
             Condition::Elected if latest.until.is_none() && has_status(Status::Up)(&latest.process) => {
                 let cause =
@@ -124,7 +126,7 @@ impl Checker<'_> {
             Condition::WriteRejected | Condition::StoreCorrupted => {
                 Some(if let Some(node) = earlier_leaders().find(has_status(Status::Paused)) {
                     t!("error-cause-still-paused", node = name(node))
-                } else if let Some(node) = earlier_leaders().find(|&it| kernel.network.is_cut(it, ProcessId::Store)) {
+                } else if let Some(node) = earlier_leaders().find(|&it| sim.network().is_cut(it, ProcessId::Store)) {
                     t!("error-cause-cut-from-store", node = name(node))
                 } else if earlier_leaders().next().is_none() {
                     t!("error-cause-only-one-leader", node = name(latest.process))
@@ -137,8 +139,7 @@ impl Checker<'_> {
     }
 
     fn too_early(&self, outcomes: &[WriteOutcome], since: Micros) -> Option<String> {
-        let has_later =
-            self.trace.sim.kernel().store.ledger.iter().any(|it| it.at > since && outcomes.contains(&it.outcome));
+        let has_later = self.trace.sim.store().ledger.iter().any(|it| it.at > since && outcomes.contains(&it.outcome));
         (!has_later).then(|| t!("error-cause-already-happened", time = format_time(since)))
     }
 }

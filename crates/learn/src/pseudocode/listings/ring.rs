@@ -31,7 +31,7 @@ const LINES: &[Line] = &[
         .rules("C-9")
         .switch("no_end")
         .when(&[Reason("went_all_round")])
-        .shows(|s| Some(format!("hops {} ≥ nodes {}: discard", s.field("hops")?, s.sim.kernel().topology.nodes))),
+        .shows(|s| Some(format!("hops {} ≥ nodes {}: discard", s.field("hops")?, s.sim.topology().nodes))),
     line("  otherwise, if id > my ID:")
         .rules("C-2")
         .when(&[Rule("C-2"), If(|s| received_id(s, "candidate") > Some(s.ids().of(s.me).into()))])

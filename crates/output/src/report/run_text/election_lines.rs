@@ -60,7 +60,7 @@ impl ElectionLines {
 
     /// Updates the answers to the open candidacies, and lists those that began in the step of `last_event`.
     pub fn record_step(&mut self, words: &Words, simulation: &dyn Simulation, last_event: &Event, lines: &mut Lines) {
-        let newest_first = || simulation.facts().candidacies.recent().iter().rev();
+        let newest_first = || simulation.facts().candidacies().recent().iter().rev();
         self.detailed.retain(|&node, detail| {
             let Some(one) = newest_first().find(|one| (one.node, one.step) == (node, detail.step)) else {
                 return false;
@@ -82,7 +82,7 @@ impl ElectionLines {
         candidacy: &Candidacy,
         lines: &mut Lines,
     ) {
-        let situation = (simulation.kernel().metrics.tenures.len(), simulation.kernel().last_fault_at);
+        let situation = (simulation.facts().tenures().len(), simulation.facts().last_fault_at());
         self.streak = (situation, if self.streak.0 == situation { self.streak.1 + 1 } else { 1 });
         self.unsettled = self.unsettled | candidacy.node.into();
         let node = NodeSet::from(candidacy.node);
@@ -109,7 +109,7 @@ impl ElectionLines {
             _ => {}
         }
         let node = event.process;
-        if !node.is_node() || simulation.kernel().topology.servers > 0 {
+        if !node.is_node() || simulation.has_service() {
             return;
         }
         match event.kind {
@@ -135,7 +135,7 @@ impl ElectionLines {
             && !kind.has_purpose(Purpose::Candidacy);
         if is_reply
             && let Some(detail) = self.detailed.get_mut(&message.to)
-            && let Some(candidacy) = simulation.facts().candidacies.latest_of(message.to)
+            && let Some(candidacy) = simulation.facts().candidacies().latest_of(message.to)
             && (candidacy.granted | candidacy.refusers()).contains(message.from)
         {
             let count = detail.replies.entry(message.from).or_default();

@@ -10,7 +10,7 @@ const ROWS_PER_END: usize = 3;
 
 /// The label and the text of each row. Empty if elections take no messages, as in Kafka.
 pub(super) fn election_rows(words: &Words, simulation: &dyn Simulation) -> Vec<(String, String)> {
-    let elections = || simulation.facts().elections.all();
+    let elections = || simulation.facts().elections().all();
     if elections().all(|election| election.messages.is_empty()) {
         return Vec::new();
     }

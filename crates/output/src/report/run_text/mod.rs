@@ -82,7 +82,7 @@ pub fn describe_run(recording: &Recording, until: Moment) -> Result<(String, Box
     lines.push(format!(
         "{}, {} nodes, seed {}, {} of simulated time",
         words.preset_algorithm_name(scenario.algorithm.id(), scenario.preset),
-        simulation.kernel().topology.nodes().count(),
+        simulation.topology().nodes().count(),
         scenario.seed,
         format_duration(simulation.now())
     ));

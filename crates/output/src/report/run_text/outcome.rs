@@ -7,7 +7,7 @@ use super::{Row, describe_period};
 use conclave_engine::lab::{commit_round_trip, survives_region_failures};
 use conclave_engine::sim::facts::{Period, Periods};
 use conclave_engine::sim::{
-    FencingMode, Job, Micros, NodeSet, ProcessId, Simulation, Status, Target, Verdict, check_linearizability,
+    FencingMode, Micros, NodeSet, ProcessId, Simulation, Status, Verdict, check_linearizability,
 };
 use conclave_text::headline::{describe_region_failures, describe_violation, headline, leadership_headline};
 use conclave_text::messages::store_writes::summarize_corruption;
@@ -41,8 +41,9 @@ pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &R
 }
 
 fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
-    let (kernel, facts) = (simulation.kernel(), simulation.facts());
-    let (leaders, state) = (kernel.leaders(), leadership_headline(words, simulation));
+    let facts = simulation.facts();
+    let leaders = facts.acting_leaders();
+    let state = leadership_headline(words, simulation);
     let mut rows = Vec::new();
     let explanation = |title: &str| match state.title == title {
         true => state.details.clone(),
@@ -50,16 +51,14 @@ fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<
     };
     let title = match leaders.nodes().collect::<Vec<_>>()[..] {
         [] => "No leader".into(),
-        [leader] if simulation.replication().is_none() => {
-            words.describe_leader(leader, kernel.role_states[kernel.topology.slot(leader)].term)
-        }
+        [leader] if simulation.replication().is_none() => words.describe_leader(leader, simulation.node(leader).term()),
         _ => state.title.clone(),
     };
     let reasons = leaders.nodes().filter_map(|leader| recap.win_reasons.get(&leader).cloned());
     if leaders.len() == 1 {
         rows.extend(reasons.map(|reason| ("Why", reason)));
-        let has_fault = kernel.network.cut_count > 0 || kernel.statuses.iter().any(|&status| status != Status::Up);
-        if facts.availability.outages.is_ongoing() || state.title != title || has_fault {
+        let has_fault = simulation.network().cut_count > 0 || stopped_processes(simulation).is_some();
+        if facts.outage_periods().is_ongoing() || state.title != title || has_fault {
             let repeated = leaders.nodes().find_map(|leader| lasting_win_reason(words, simulation, leader));
             let text = explanation(&title).replacen(&repeated.unwrap_or_default(), "", 1);
             rows.push(("Current state", text.trim().replace("  ", " ")));
@@ -68,7 +67,7 @@ fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<
         rows.push(("Why", explanation(&title)));
         rows.extend(reasons.map(|reason| ("Leader", reason)));
     }
-    let paused: NodeSet = leaders.nodes().filter(|&leader| !kernel.is_working(kernel.topology.slot(leader))).collect();
+    let paused: NodeSet = leaders.nodes().filter(|&leader| !simulation.node(leader).is_working()).collect();
     let remark = match paused.len() {
         0 => String::new(),
         1 => format!(" ({} is paused)", format_node_set(paused)),
@@ -80,18 +79,16 @@ fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<
 }
 
 fn stopped_processes(simulation: &dyn Simulation) -> Option<Row> {
-    let kernel = simulation.kernel();
-    let describe = |process| {
-        let slot = kernel.topology.slot(process);
+    let describe = |process: ProcessId| {
         let name = if process == ProcessId::Store { "the store".into() } else { process.to_string() };
-        match kernel.statuses[slot] {
+        match simulation.node(process).status() {
             Status::Up => None,
-            Status::Paused if kernel.runtimes[slot].is_agent_frozen => Some(format!("{name}'s agent (frozen)")),
+            Status::Paused if simulation.node(process).is_agent_frozen() => Some(format!("{name}'s agent (frozen)")),
             Status::Paused => Some(format!("{name} (paused)")),
             Status::Down => Some(format!("{name} (down)")),
         }
     };
-    let stopped: Vec<String> = kernel.topology.all().filter_map(describe).collect();
+    let stopped: Vec<String> = simulation.topology().all().filter_map(describe).collect();
     (!stopped.is_empty()).then(|| ("Not running", format_list(&stopped)))
 }
 
@@ -99,11 +96,11 @@ fn stopped_processes(simulation: &dyn Simulation) -> Option<Row> {
 fn background(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     let facts = simulation.facts();
     let mut rows = vec![recap.action_row()];
-    if let Some(step_down) = facts.step_downs.last() {
+    if let Some(step_down) = facts.step_downs().last() {
         let text = describe_step_down(words, simulation, step_down);
         rows.push(("Last step-down", format!("At {} ms, {text}", format_instant(step_down.at))));
     }
-    let winners = || facts.elections.all().filter_map(|election| election.winner);
+    let winners = || facts.elections().all().filter_map(|election| election.winner);
     let count = |kept_session| winners().filter(|winner| winner.kept_session == kept_session).count() as u64;
     let remark = match count(true) {
         0 => String::new(),
@@ -116,9 +113,10 @@ fn background(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<
 }
 
 fn availability(simulation: &dyn Simulation) -> Vec<Row> {
-    let (availability, now) = (&simulation.facts().availability, simulation.now());
+    let facts = simulation.facts();
+    let now = simulation.now();
     let problem = if simulation.has_node_quorums() { "No leader had a quorum" } else { "No node acted as leader" };
-    let outages = describe_periods(&availability.outages, now, &|_| String::new());
+    let outages = describe_periods(facts.outage_periods(), now, &|_| String::new());
     let mut rows =
         vec![("Unavailable", outages.map_or("never without a leader".into(), |text| format!("{problem} for {text}.")))];
     let blocked =
@@ -127,16 +125,14 @@ fn availability(simulation: &dyn Simulation) -> Vec<Row> {
         blocked.map(|text| ("Commits blocked", format!("The primary waited for its synchronous standby for {text}."))),
     );
     let name_leaders = |period: Period| {
-        let tenures = simulation.kernel().metrics.tenures.iter().filter(|tenure| {
+        let tenures = simulation.facts().tenures().iter().filter(|tenure| {
             period.until.is_none_or(|until| tenure.from < until) && tenure.until.is_none_or(|until| until > period.from)
         });
         let leaders: NodeSet = tenures.map(|tenure| tenure.process).collect();
         format!(" ({}{})", if leaders.len() > 2 { "at least two of " } else { "" }, format_node_set(leaders))
     };
-    rows.extend(
-        describe_periods(&availability.overlaps, now, &name_leaders).map(|text| ("With several leaders", text)),
-    );
-    let store = &availability.store_outages;
+    rows.extend(describe_periods(facts.overlaps(), now, &name_leaders).map(|text| ("With several leaders", text)));
+    let store = facts.store_outages();
     if store.lasting().any(|period| period.until.is_none_or(|until| printed_span(period.from, until) > 0)) {
         rows.extend(describe_periods(store, now, &|_| String::new()).map(|text| ("Store down", text)));
     }
@@ -165,14 +161,13 @@ fn describe_periods(periods: &Periods, now: Micros, remark: &dyn Fn(Period) -> S
 }
 
 fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
-    let kernel = simulation.kernel();
     let mut rows = Vec::new();
     let mut add = |label, value: String| rows.push((label, value));
-    if kernel.workload.job != Job::None {
-        let stats = kernel.store.stats;
+    let stats = simulation.store().stats;
+    if simulation.has_workload() {
         let [accepted, rejected, corrupted] = [stats.accepted, stats.rejected, stats.corrupted].map(format_number);
         add("Store writes", format!("{accepted} accepted ({corrupted} corrupting), {rejected} fenced"));
-        let damage = summarize_corruption(kernel.workload.job, &stats);
+        let damage = summarize_corruption(simulation.workload().job, &stats);
         if stats.conflicts() > 0 {
             add("Store damage", damage);
         }
@@ -183,11 +178,11 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
             );
         }
     }
-    let stale_reads = check_linearizability(&kernel.clients).stale_reads;
+    let stale_reads = check_linearizability(simulation.clients()).stale_reads;
     if let Some(read) = stale_reads.first() {
-        add("Stale read", describe_stale_read(&kernel.clients, read));
+        add("Stale read", describe_stale_read(simulation.clients(), read));
     }
-    let mut violations = simulation.facts().violations.iter().filter_map(|status| {
+    let mut violations = simulation.facts().violations().iter().filter_map(|status| {
         let at = format_instant(status.verdict.violation()?.at);
         let excuse = match status.verdict {
             Verdict::Suspended { reason, .. } => format!(" It wasn't guaranteed: {}.", words.suspension_reason(reason)),
@@ -196,14 +191,11 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
         };
         Some(format!("{} (First at {at} ms.){excuse}", describe_violation(words, simulation, status)?))
     });
-    let damage = if kernel.store.stats.corrupted > 0 { ", but the store was corrupted" } else { "" };
+    let damage = if stats.corrupted > 0 { ", but the store was corrupted" } else { "" };
     add("Protocol safety", violations.next().unwrap_or_else(|| format!("no violations{damage}")));
     violations.for_each(|violation| add("Protocol safety", violation));
-    if kernel.store.config.fencing == FencingMode::On
-        && kernel.store.stats.rejected > 0
-        && kernel.store.stats.corrupted == 0
-    {
-        let writes = if kernel.store.stats.rejected == 1 { "write" } else { "writes" };
+    if simulation.store().config.fencing == FencingMode::On && stats.rejected > 0 && stats.corrupted == 0 {
+        let writes = if stats.rejected == 1 { "write" } else { "writes" };
         add("Fencing", format!("The store rejected the stale {writes}, so no data was corrupted."));
     }
     for status in simulation.invariants() {
@@ -222,16 +214,15 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
 
 /// Each leader's voters, if the leaders disagree about them. No verdict on the regions then holds for all of them.
 fn rival_memberships(simulation: &dyn Simulation) -> Option<Vec<Row>> {
-    let kernel = simulation.kernel();
     let describe = |leader| {
-        let reaches = if simulation.is_quorum(leader, kernel.connected_nodes(leader)) { "can" } else { "can't" };
+        let reaches = if simulation.node(leader).reaches_quorum() { "can" } else { "can't" };
         let voters = format_node_set(simulation.members_of(leader).voters);
         ("Voters", format!("{voters}, according to {leader}, which {reaches} reach a quorum"))
     };
-    let leaders = kernel.leaders();
+    let leaders = simulation.facts().acting_leaders();
     leaders
         .nodes()
-        .any(|leader| simulation.members_of(leader) != kernel.members)
+        .any(|leader| simulation.members_of(leader) != simulation.members())
         .then(|| leaders.nodes().map(describe).collect())
 }
 
@@ -239,7 +230,7 @@ fn rival_memberships(simulation: &dyn Simulation) -> Option<Vec<Row>> {
 fn placement(simulation: &dyn Simulation) -> Vec<Row> {
     let outcomes = survives_region_failures(simulation);
     let mut rows: Vec<_> = describe_region_failures(simulation).map(|text| ("Regions", text)).into_iter().collect();
-    let condition = if simulation.kernel().is_degraded() { ", once all regions are healthy" } else { "" };
+    let condition = if simulation.is_degraded() { ", once all regions are healthy" } else { "" };
     for (label, survives) in [("Tolerates losing", true), ("Can't tolerate losing", false)] {
         let regions = outcomes.iter().filter(|outcome| outcome.1 == survives).map(|(region, _)| region.name.clone());
         match regions.collect::<Vec<_>>().as_slice() {
@@ -255,7 +246,7 @@ fn placement(simulation: &dyn Simulation) -> Vec<Row> {
         );
     }
     rows.extend(describe_service_placement(simulation).map(|text| ("Service", text)));
-    if let Some(leader) = simulation.kernel().resolve(Target::Leader).filter(|_| !outcomes.is_empty())
+    if let Some(leader) = simulation.leader().filter(|_| !outcomes.is_empty())
         && let Some(trip) = commit_round_trip(simulation, leader)
     {
         let time = format_range((trip.shortest, trip.longest));

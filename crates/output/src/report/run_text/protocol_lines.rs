@@ -1,6 +1,6 @@
 //! The timeline's lines for the protocol events that explain a run, such as an expired session or a change of the ISR.
 
-use conclave_engine::sim::{CoordinationState, Event, EventKind, NodeSet, Note, ProcessId, Simulation, Status};
+use conclave_engine::sim::{CoordinationState, Event, EventKind, NodeSet, Note, ProcessId, Simulation};
 use conclave_text::{Words, describe_event, format_node_set};
 use std::collections::BTreeMap;
 
@@ -49,7 +49,7 @@ impl ProtocolLines {
     /// The line for a change of Kafka's in-sync replicas in the step of `last_event`.
     pub fn describe_step(&mut self, simulation: &dyn Simulation, last_event: &Event) -> Option<String> {
         self.is_in_failsafe = self.is_in_failsafe && simulation.replication().is_some_and(|state| state.is_in_failsafe);
-        let topology = simulation.kernel().topology;
+        let topology = simulation.topology();
         if topology.servers != 1 || last_event.process != ProcessId::Server(1) || last_event.kind == EventKind::Crashed
         {
             return None;
@@ -66,10 +66,8 @@ impl ProtocolLines {
 
 /// Why `server` stops serving clients, if too few of the ensemble's servers are running.
 fn describe_lost_quorum(simulation: &dyn Simulation, server: ProcessId) -> Option<String> {
-    let kernel = simulation.kernel();
-    let total = kernel.topology.servers;
-    let is_up = |&number: &u8| kernel.statuses[kernel.topology.slot(ProcessId::Server(number))] == Status::Up;
-    let running = (1..=total).filter(is_up).count();
+    let total = simulation.topology().servers;
+    let running = simulation.topology().servers().filter(|&server| simulation.node(server).is_up()).count();
     (2 * running <= usize::from(total)).then(|| {
         let count = format!("{running} of {total} servers running");
         format!("{server} stops serving clients: the ensemble has lost its quorum, with only {count}.")

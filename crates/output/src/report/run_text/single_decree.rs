@@ -2,7 +2,7 @@
 
 use super::election_rows::describe_counts;
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::{AcceptorState, ProcessId, Simulation, Status};
+use conclave_engine::sim::{AcceptorState, ProcessId, Simulation};
 use conclave_text::{Words, format_nodes};
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ impl Acceptances {
     /// The timeline's lines for what has changed since the last call.
     pub fn describe_changes(&mut self, simulation: &dyn Simulation) -> Vec<String> {
         let acceptors = acceptors(simulation);
-        let is_up = |node| simulation.kernel().statuses[simulation.kernel().topology.slot(node)] == Status::Up;
+        let is_up = |node| simulation.node(node).is_up();
         let chosen = chosen_value(&acceptors).filter(|_| !std::mem::replace(&mut self.is_chosen, true));
         let chosen = chosen.map(|(ballot, value)| {
             format!("\"{value}\" is chosen, because a majority has accepted it in ballot {ballot}.")
@@ -41,7 +41,7 @@ impl Acceptances {
 }
 
 fn acceptors(simulation: &dyn Simulation) -> Vec<(ProcessId, AcceptorState)> {
-    let nodes = simulation.kernel().topology.nodes();
+    let nodes = simulation.topology().nodes();
     nodes.filter_map(|node| Some((node, simulation.inspect(node).acceptor?))).collect()
 }
 
@@ -69,7 +69,7 @@ pub(super) fn decree_rows(simulation: &dyn Simulation) -> Vec<(&'static str, Str
 /// Counts the messages of the whole run. `None` if there were none.
 pub(super) fn describe_messages(words: &Words, simulation: &dyn Simulation) -> Option<String> {
     let kinds = (0..).zip(simulation.message_kinds());
-    let counts = kinds.map(|(number, kind)| (kind.id, simulation.kernel().message_counts(number).sent));
+    let counts = kinds.map(|(number, kind)| (kind.id, simulation.message_counts(number).sent));
     let counts: Vec<_> = counts.filter(|&(_, sent)| sent > 0).collect();
     (!counts.is_empty()).then(|| describe_counts(words, &counts))
 }

@@ -3,9 +3,7 @@
 use super::write_rows::write_rows;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::StageLayer;
-use conclave_engine::sim::{
-    CoordinationState, Job, LogEntry, Micros, NodeSet, ProcessId, RequestOutcome, ShortText, Simulation, Status,
-};
+use conclave_engine::sim::{CoordinationState, LogEntry, Micros, NodeSet, RequestOutcome, ShortText, Simulation};
 use conclave_formats::RunSource;
 use conclave_formats::replay::{ReplayError, player_at};
 use conclave_render::model::describe_node;
@@ -77,19 +75,17 @@ fn describe_state(words: &Words, sim: &dyn Simulation) -> Vec<String> {
     let mut lines = vec![headline(words, sim).title];
     let names = |nodes: NodeSet| with_names(sim, format_node_set(nodes));
     lines.extend(node_groups(sim).into_iter().map(|(nodes, state)| format!("{}: {state}", names(nodes))));
-    let kernel = sim.kernel();
-    let controller = (kernel.topology.servers > 0).then(|| sim.inspect(ProcessId::Server(1)).coordination);
-    if let Some(CoordinationState::Partition { in_sync, .. }) = controller.flatten() {
+    if let Some(CoordinationState::Partition { in_sync, .. }) = sim.service_record() {
         lines.push(format!("ISR: {}", names(in_sync.into_iter().collect())));
     }
-    if kernel.workload.job != Job::None {
-        let stats = kernel.store.stats;
+    if sim.has_workload() {
+        let stats = sim.store().stats;
         lines.push(format!("Stale writes to the store: {} rejected, {} accepted", stats.rejected, stats.corrupted));
     }
     let rows =
         write_rows(words, sim).into_iter().chain(report_rows(sim)).filter(|(label, _)| label.ends_with("writes"));
     lines.extend(rows.map(|(label, value)| format!("{label}: {}", with_names(sim, value))));
-    if let Some((_, read)) = kernel.clients.all().filter(|(_, request)| request.is_read).last() {
+    if let Some((_, read)) = sim.clients().all().filter(|(_, request)| request.is_read).last() {
         let result = match read.outcome {
             RequestOutcome::Read { found: Some(value) } => format!("returned \"{}\"", ShortText::from_u64(value)),
             RequestOutcome::Read { found: None } => "answered".into(),
@@ -105,14 +101,13 @@ fn describe_state(words: &Words, sim: &dyn Simulation) -> Vec<String> {
 fn node_groups(sim: &dyn Simulation) -> Vec<(NodeSet, String)> {
     let layers = Layers::NONE.with(StageLayer::Roles, true).with(StageLayer::Terms, true).with(StageLayer::Store, true);
     let mut groups: Vec<(NodeSet, String)> = Vec::new();
-    for (node, model) in sim.kernel().topology.nodes().zip(StageState::from_sim(sim).scene.nodes) {
+    for (node, model) in sim.topology().nodes().zip(StageState::from_sim(sim).scene.nodes) {
         let spoken = describe_node(&model, None, layers);
         let mut state = with_names(sim, spoken.split_once(", ").map_or("", |(_, state)| state).to_owned());
         if let Some(mut log) = sim.inspect(node).replica.filter(|log| !log.entries.is_empty()) {
             // A crash erases the commit index, but a figure still draws the committed entries as such.
-            let kernel = sim.kernel();
-            if kernel.statuses[kernel.topology.slot(node)] == Status::Down
-                && let Some(last) = (0..log.entries.len()).rfind(|&at| kernel.facts.commits.contains(&log, at))
+            if sim.node(node).is_down()
+                && let Some(last) = (0..log.entries.len()).rfind(|&at| sim.facts().commits().contains(&log, at))
             {
                 log.entries[..=last].iter_mut().for_each(|entry| entry.is_committed = true);
             }

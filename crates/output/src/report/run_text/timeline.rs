@@ -95,7 +95,7 @@ impl Timeline {
             }
         }
         self.push_captions_before(event.at);
-        let store = &simulation.kernel().store;
+        let store = simulation.store();
         if std::mem::replace(&mut self.ledger_entries_seen, store.entry_count) < store.entry_count {
             store.ledger.back().inspect(|entry| self.record_write(store.job, entry));
         }
@@ -153,7 +153,7 @@ impl Timeline {
     fn record_leader(&mut self, words: &Words, simulation: &dyn Simulation, event: &Event, mut line: String) {
         let node = event.process;
         let recent =
-            simulation.facts().elections.all().rev().take_while(|one| one.decided_at.is_none_or(|at| at == event.at));
+            simulation.facts().elections().all().rev().take_while(|one| one.decided_at.is_none_or(|at| at == event.at));
         if let Some(winner) = recent.filter_map(|election| election.winner).find(|winner| winner.node == node) {
             let reason = lasting_win_reason(words, simulation, node).map_or(".".into(), |reason| format!(": {reason}"));
             self.recap
@@ -215,10 +215,9 @@ impl Timeline {
 /// Replaces the roles that `Action::target` doesn't cover, such as a link's far end, with the nodes that hold them. The
 /// action must be the simulation's latest step.
 fn resolve_roles(simulation: &dyn Simulation, action: &Action) -> Action {
-    let kernel = simulation.kernel();
-    let resolve = |target: &mut Target| *target = kernel.resolve(*target).map_or(*target, Target::Process);
+    let resolve = |target: &mut Target| *target = simulation.resolve(*target).map_or(*target, Target::Process);
     // A leader that steps down as it begins a transfer changes who holds the roles.
-    let has_same_roles = kernel.resolve(Target::Leader) == action.target;
+    let has_same_roles = simulation.leader() == action.target;
     let mut action = action.clone();
     for field in action.fault.describe().fields {
         match field.value {

@@ -10,14 +10,16 @@ const MAX_VALUES: usize = 3;
 
 /// Empty if no client wrote and every entry is committed.
 pub(super) fn write_rows(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
-    let Writes { log_kind: Some(kind), requests, mut uncommitted } = Writes::of(simulation) else { return Vec::new() };
+    let Writes { log_kind: Some(kind), requests, mut uncommitted } = simulation.facts().writes() else {
+        return Vec::new();
+    };
     let with_outcome = |matches: fn(RequestOutcome) -> bool| -> Vec<Write> {
         requests.iter().copied().filter(|write| matches(write.outcome)).collect()
     };
     let acknowledged = with_outcome(|outcome| matches!(outcome, RequestOutcome::Written { .. }));
     let unknown = with_outcome(|outcome| outcome == RequestOutcome::Unknown);
     let unanswered = with_outcome(|outcome| matches!(outcome, RequestOutcome::Pending | RequestOutcome::Unanswered));
-    let undelivered = simulation.kernel().clients.write_counts().unanswered - unanswered.len() as u64;
+    let undelivered = simulation.clients().write_counts().unanswered - unanswered.len() as u64;
     let mut unanswered = describe_fates(&unanswered);
     unanswered.extend((undelivered > 0).then(|| format!("{} that reached no node", format_number(undelivered))));
     let mut rows = vec![

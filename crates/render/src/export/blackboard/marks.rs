@@ -127,7 +127,6 @@ impl Finder<'_> {
             }
         };
         let mut mark = Mark { kind, heading, note, sent: Vec::new(), unfinished: Vec::new() };
-        let kernel = self.sim.kernel();
         let mut groups: Vec<(MessageRef, Fate, Vec<ProcessId>)> = Vec::new();
         for event in &reaction.effects {
             let EventKind::Sent { message, loss, .. } = event.kind else { continue };
@@ -135,11 +134,11 @@ impl Finder<'_> {
             let is_waiting = |flight: &Flight| {
                 flight.sent_event == event.id
                     && matches!(flight.state, FlightState::InFlight | FlightState::Stalled)
-                    && !kernel.is_routine(flight, self.sim.message_kinds())
+                    && !self.sim.is_routine(flight)
             };
             let fate = match loss {
                 Some(_) if has_visible_effect(self.sim, event) => Fate::Lost,
-                None if kernel.flights.iter().any(is_waiting) => Fate::InFlight,
+                None if self.sim.undelivered_messages().any(is_waiting) => Fate::InFlight,
                 _ => continue,
             };
             match groups.iter_mut().find(|(first, other, _)| (first.kind, *other) == (message.kind, fate)) {

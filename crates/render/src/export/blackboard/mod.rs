@@ -46,7 +46,7 @@ impl Blackboard {
         let (sim, steps) = (player.sim(), player.played_steps());
         let marks = find_marks(words, sim, &steps[steps.len().saturating_sub(MAX_STEPS)..]);
         let is_involved = |process: &ProcessId| process.is_node() || marks.iter().any(|mark| mark.involves(*process));
-        let processes: Vec<ProcessId> = sim.kernel().topology.all().filter(is_involved).collect();
+        let processes: Vec<ProcessId> = sim.topology().all().filter(is_involved).collect();
         let mut drawing = Drawing {
             sheet: Sheet::new(processes.len(), room),
             processes,

@@ -2,7 +2,7 @@
 
 use conclave_engine::sim::facts::CandidacyAnswer;
 use conclave_engine::sim::{
-    AcceptorState, Inspection, Kernel, MILLISECOND, Members, Micros, Replica, ServerRank, VoterChange,
+    AcceptorState, Inspection, MILLISECOND, Members, Micros, ProcessId, Replica, ServerRank, Simulation, VoterChange,
 };
 
 /// The longest time for which a vote stays on the board after its candidate has won.
@@ -22,10 +22,10 @@ pub(in crate::picture) struct BoardFacts {
 }
 
 impl BoardFacts {
-    pub fn new(kernel: &Kernel, slot: usize, inspection: &Inspection) -> BoardFacts {
-        let answer = kernel.facts.candidacies.last_answer(slot).filter(|_| inspection.replica.is_some());
+    pub fn new(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection) -> BoardFacts {
+        let answer = sim.facts().candidacies().last_answer(process).filter(|_| inspection.replica.is_some());
         let last_committed = inspection.replica.as_ref().and_then(|log| {
-            (0..log.entries.len()).rfind(|&at| log.entries[at].is_committed || kernel.facts.commits.contains(log, at))
+            (0..log.entries.len()).rfind(|&at| log.entries[at].is_committed || sim.facts().commits().contains(log, at))
         });
         BoardFacts {
             committed: last_committed.map_or(0, |position| position + 1),
@@ -35,7 +35,7 @@ impl BoardFacts {
             acceptor: inspection.acceptor.clone(),
             rank: inspection.rank,
             answer,
-            is_answer_recent: answer.is_some_and(|answer| kernel.last_step_at < answer.at + RECENT_VOTE),
+            is_answer_recent: answer.is_some_and(|answer| sim.last_step().at < answer.at + RECENT_VOTE),
         }
     }
 }

@@ -59,7 +59,7 @@ fn contested_term(node: Node) -> Option<Term> {
 }
 
 fn role(context: Context, kind: LogKind, node: Node) -> Phrase {
-    let is_stale = context.state.find(node.process).is_some_and(|(_, facts)| facts.is_stale_leader);
+    let is_stale = context.state.find(node.process).is_some_and(|(_, facts)| facts.is_outranked);
     let role = match () {
         () if is_stale => t!("board-old-leader"),
         () if node.role() == Role::Leader => role_label(node.model),

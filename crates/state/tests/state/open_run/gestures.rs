@@ -6,7 +6,7 @@ use conclave_engine::scenarios::Layout;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::ProcessId::{self, Node, Server, Store};
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::{Fault, FlightState, MessageId, MessageSelector, SECOND, Target};
+use conclave_engine::sim::{Fault, MessageId, MessageSelector, SECOND, Target};
 use conclave_formats::ClusterForm;
 use conclave_learn::exercise::parse_exercise;
 use conclave_render::model::Point;
@@ -55,9 +55,9 @@ fn sides(run: &OpenRun) -> String {
 }
 
 fn cuts(run: &OpenRun) -> Vec<(ProcessId, ProcessId)> {
-    let kernel = run.sim().kernel();
-    let links = kernel.topology.all().flat_map(|from| kernel.topology.all().map(move |to| (from, to)));
-    links.filter(|&(from, to)| kernel.network.is_cut(from, to)).collect()
+    let sim = run.sim();
+    let links = sim.topology().all().flat_map(|from| sim.topology().all().map(move |to| (from, to)));
+    links.filter(|&(from, to)| sim.network().is_cut(from, to)).collect()
 }
 
 fn every_stage() -> impl Iterator<Item = (OpenRun, Size)> {
@@ -76,7 +76,7 @@ fn dragging_partitions_regroups_and_heals_in_every_algorithm() {
         }
         run.apply_gesture(&cut_off(&[1]), None);
         assert!(!cuts(&run).contains(&(Node(1), Store)));
-        assert_eq!(cuts(&run).contains(&(Node(1), Server(1))), run.sim().kernel().topology.servers > 0);
+        assert_eq!(cuts(&run).contains(&(Node(1), Server(1))), run.sim().has_service());
         drag_onto(&mut run, size, 2, 1);
         assert_eq!(sides(&run), "12|345");
         drag_onto(&mut run, size, 1, 3);
@@ -146,7 +146,7 @@ fn regrouping_keeps_other_faults() {
     run.apply_action(Fault::Drop(MessageSelector::All { kind: None, from: Some(to), to: None }));
     run.apply_gesture(&cut_off(&[1]), None);
     drag_onto(&mut run, DESKTOP, 1, 2);
-    assert_eq!((cuts(&run).len(), run.sim().kernel().drop_filters.len()), (0, 1));
+    assert_eq!((cuts(&run).len(), run.sim().has_message_filters()), (0, true));
 }
 
 #[test]
@@ -168,7 +168,7 @@ fn every_cut_can_be_healed_on_the_stage_in_any_layout() {
                     } else if !cuts(&run).is_empty() {
                         // With the service down, only the regions' titles show the cuts, and their menus heal them.
                         for (region, _) in picture(&run, size).region_areas() {
-                            if run.sim().kernel().is_region_cut_off(&region) {
+                            if run.sim().region(&region).is_cut_off {
                                 run.apply_action(Fault::Rejoin(Target::Region(region.nodes)));
                             }
                         }
@@ -232,7 +232,7 @@ fn deliver_and_drop_act_at_once_while_paused() {
     let mut run = raft();
     run.apply_action(Fault::TimeoutNow(Target::Process(Node(2))));
     let request_to = |run: &OpenRun, to: u8| {
-        let mut flights = run.sim().kernel().flights.iter().filter(|flight| flight.state == FlightState::InFlight);
+        let mut flights = run.sim().messages_in_flight();
         let message = flights.find(|flight| (flight.message.from, flight.message.to) == (Node(2), Node(to)))?.message;
         Some(MessageId { from: message.from, to: message.to, nth: message.nth })
     };
@@ -245,7 +245,7 @@ fn deliver_and_drop_act_at_once_while_paused() {
 
     run.apply_action(Fault::Drop(MessageSelector::One(dropped)));
     let mut messages = Vec::new();
-    collect_visible_messages(run.sim().kernel(), now, &mut messages);
+    collect_visible_messages(run.sim(), now, &mut messages);
     let message = messages.iter().find(|message| message.id == dropped).unwrap();
     assert!(picture(&run, DESKTOP).sprite(message).unwrap().is_lost(now));
 }
@@ -276,7 +276,7 @@ fn a_click_behind_a_moving_vote_selects_the_vote() {
     run.apply_action(super::crash(1));
     let vote = loop {
         run.step();
-        collect_visible_messages(run.sim().kernel(), run.now(), &mut messages);
+        collect_visible_messages(run.sim(), run.now(), &mut messages);
         if let Some(&vote) = messages.iter().find(|message| message.shape == Shape::Grant) {
             break vote;
         }

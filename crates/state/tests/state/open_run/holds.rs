@@ -41,7 +41,7 @@ fn a_link_and_a_fixed_speed_play_through_the_damage() {
     for mut run in [shared, fixed] {
         assert_eq!(play_with_holds(&mut run), None);
         assert_told(&mut run, "alert: Warning:");
-        assert!(run.is_playing() && run.sim().kernel().store.stats.conflicts() > 0);
+        assert!(run.is_playing() && run.sim().store().stats.conflicts() > 0);
     }
 }
 

@@ -3,7 +3,7 @@
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{
-    DEFAULT_CAPACITY, EventId, Fault, Initiator, MILLISECOND, ProcessId, Rule, SECOND, Simulation, Target, Value,
+    DEFAULT_CAPACITY, EventId, Fault, Initiator, MILLISECOND, ProcessId, Rule, SECOND, Simulation, Value,
 };
 use conclave_text::Words;
 use conclave_text::why::{Explanation, Question, explain};
@@ -27,7 +27,7 @@ pub fn set_flag(scenario: &mut Scenario, id: &str, on: bool) {
 }
 
 pub fn leader(sim: &dyn Simulation) -> Option<ProcessId> {
-    sim.kernel().resolve(Target::Leader)
+    sim.leader()
 }
 
 pub fn step_until(sim: &mut dyn Simulation, description: &str, condition: impl Fn(&dyn Simulation) -> bool) {
@@ -39,7 +39,7 @@ pub fn step_until(sim: &mut dyn Simulation, description: &str, condition: impl F
 }
 
 pub fn wait_for_leader(sim: &mut dyn Simulation) -> ProcessId {
-    step_until(sim, "a leader", |sim| sim.kernel().metrics.has_quorum_leader());
+    step_until(sim, "a leader", |sim| sim.facts().has_followed_leader());
     sim.run_until(sim.now() + 300 * MILLISECOND);
     leader(sim).expect("a leader")
 }

@@ -21,8 +21,8 @@ fn election_is_traced_to_the_leader_crash() {
     let mut sim = raft_sim();
     let old = wait_for_leader(sim.as_mut());
     let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
-    step_until(sim.as_mut(), "a candidate", |sim| sim.kernel().resolve(Target::Candidate).is_some());
-    let candidate = sim.kernel().resolve(Target::Candidate).expect("a candidate");
+    step_until(sim.as_mut(), "a candidate", |sim| sim.resolve(Target::Candidate).is_some());
+    let candidate = sim.resolve(Target::Candidate).expect("a candidate");
     let explanation = ask(sim.as_ref(), "raft", Question::StartedElection(candidate));
     assert_eq!(explanation.question, format!("Why did {candidate} start an election?"));
     assert!(links_to(&explanation, crash), "a step links to the crash");
@@ -34,7 +34,7 @@ fn election_is_traced_to_the_leader_crash() {
 fn step_down_is_notable_and_explained_by_the_higher_term() {
     let mut sim = raft_sim();
     let old = wait_for_leader(sim.as_mut());
-    let isolated = sim.kernel().topology.nodes().find(|&node| node != old).expect("a follower");
+    let isolated = sim.topology().nodes().find(|&node| node != old).expect("a follower");
     inject(sim.as_mut(), Fault::Isolate(Target::Process(isolated)));
     sim.run_until(sim.now() + SECOND);
     inject(sim.as_mut(), Fault::Heal);
@@ -148,8 +148,8 @@ fn candidate_explanation_accounts_for_each_missing_vote() {
     let mut sim = open_sim("raft", |scenario| set_flag(scenario, "pre_vote", false));
     let old = wait_for_leader(sim.as_mut());
     let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
-    step_until(sim.as_mut(), "a candidate", |sim| sim.kernel().resolve(Target::Candidate).is_some());
-    let candidate = sim.kernel().resolve(Target::Candidate).expect("a candidate");
+    step_until(sim.as_mut(), "a candidate", |sim| sim.resolve(Target::Candidate).is_some());
+    let candidate = sim.resolve(Target::Candidate).expect("a candidate");
     let explanation = ask(sim.as_ref(), "raft", Question::NotLeader(candidate));
     assert_eq!(explanation.question, format!("Why isn't {candidate} the leader yet?"));
     assert!(full_text(&explanation).contains(" of the 3 votes it needs."), "{}", full_text(&explanation));
@@ -162,13 +162,13 @@ fn missing_vote_is_traced_to_a_dropped_request() {
     let mut sim = open_sim("raft", |scenario| set_flag(scenario, "pre_vote", false));
     let old = wait_for_leader(sim.as_mut());
     inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
-    let victim = sim.kernel().topology.nodes().find(|&node| node != old).expect("another node");
+    let victim = sim.topology().nodes().find(|&node| node != old).expect("another node");
     let selector = MessageSelector::All { kind: Some(0), from: None, to: Some(Target::Process(victim)) };
     let dropped = inject(sim.as_mut(), Fault::Drop(selector));
     step_until(sim.as_mut(), "a candidate", |sim| {
-        sim.kernel().resolve(Target::Candidate).is_some_and(|candidate| candidate != victim)
+        sim.resolve(Target::Candidate).is_some_and(|candidate| candidate != victim)
     });
-    let candidate = sim.kernel().resolve(Target::Candidate).expect("a candidate");
+    let candidate = sim.resolve(Target::Candidate).expect("a candidate");
     let explanation = ask(sim.as_ref(), "raft", Question::NotLeader(candidate));
     assert!(full_text(&explanation).contains("the message is dropped"), "{}", full_text(&explanation));
     let _ = dropped;
@@ -179,7 +179,7 @@ fn stale_leader_is_explained_by_its_isolation() {
     let mut sim = open_sim("raft", |scenario| set_flag(scenario, "check_quorum", false));
     let old = wait_for_leader(sim.as_mut());
     let isolation = inject(sim.as_mut(), Fault::Isolate(Target::Process(old)));
-    step_until(sim.as_mut(), "two leaders", |sim| sim.kernel().metrics.has_multiple_leaders());
+    step_until(sim.as_mut(), "two leaders", |sim| sim.facts().has_rival_claims());
     let explanation = ask(sim.as_ref(), "raft", Question::Leader(old));
     assert_eq!(explanation.question, format!("Why does {old} still think it's the leader?"));
     assert!(full_text(&explanation).contains("CheckQuorum is off"));
@@ -216,7 +216,7 @@ fn uncommitted_entry_is_explained_by_the_missing_quorum() {
 fn follower_unaware_of_a_commit_gets_a_different_question() {
     let mut sim = raft_sim();
     let leader = wait_for_leader(sim.as_mut());
-    let follower = sim.kernel().topology.nodes().find(|&node| node != leader).expect("a follower");
+    let follower = sim.topology().nodes().find(|&node| node != leader).expect("a follower");
     inject(sim.as_mut(), Fault::Write(ShortText::new("x").expect("short text"), Target::Process(leader)));
     let is_acked = |sim: &dyn Simulation| {
         sim.history()
@@ -245,7 +245,7 @@ fn down_or_paused_node_links_to_the_fault() {
     let explanation = ask(sim.as_ref(), "raft", Question::Leader(old));
     assert!(full_text(&explanation).contains("is paused"));
     assert!(links_to(&explanation, paused));
-    let other = sim.kernel().topology.nodes().find(|&node| node != old).expect("another node");
+    let other = sim.topology().nodes().find(|&node| node != old).expect("another node");
     let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(other)));
     let explanation = ask(sim.as_ref(), "raft", Question::NotLeader(other));
     assert!(links_to(&explanation, crash));
@@ -286,7 +286,7 @@ fn every_question_has_an_answer_in_every_protocol() {
                 player.advance((1 + round) * 40 * MILLISECOND);
                 let sim = player.sim();
                 let mut questions = vec![run_question(sim), Question::NoLeader, Question::MultipleLeaders];
-                for process in sim.kernel().topology.nodes() {
+                for process in sim.topology().nodes() {
                     questions.extend(node_questions(&words, sim, process));
                 }
                 questions.extend((0..sim.invariants().len()).map(Question::Invariant));
@@ -309,9 +309,8 @@ fn every_protocol_cites_the_rule_that_elected_its_leader() {
         let explanation = ask(sim.as_ref(), protocol, Question::Leader(leader_id));
         let cited = explanation.steps.iter().filter_map(|step| step.rule).next();
         assert!(cited.is_some(), "{protocol} cites no rule");
-        let slot = sim.kernel().topology.slot(leader_id);
-        assert_eq!(sim.kernel().role_states[slot].role, Role::Leader);
-        assert_eq!(sim.kernel().statuses[slot], Status::Up);
+        assert_eq!(sim.node(leader_id).role(), Role::Leader);
+        assert_eq!(sim.node(leader_id).status(), Status::Up);
     }
 }
 
@@ -325,9 +324,9 @@ fn set_count(sim: &mut dyn Simulation, scope: SettingScope, id: &str, count: u64
 fn lagging_node_is_explained_as_ineligible() {
     let mut sim = open_sim("lease", |scenario| scenario.preset = "patroni");
     let leader = wait_for_leader(sim.as_mut());
-    let lagging = sim.kernel().topology.nodes().find(|&node| node != leader).expect("another node");
+    let lagging = sim.topology().nodes().find(|&node| node != leader).expect("another node");
     set_count(sim.as_mut(), SettingScope::Node(lagging), "lag", 5_000_000);
-    for node in sim.kernel().topology.nodes().filter(|&node| node != lagging) {
+    for node in sim.topology().nodes().filter(|&node| node != lagging) {
         inject(sim.as_mut(), Fault::Crash(Target::Process(node)));
     }
     let until = sim.now() + 90 * SECOND;

@@ -8,14 +8,14 @@ use conclave_text::why::Question;
 /// Injects `fault` into the leader of a settled cluster, in the middle of a task. Returns that leader.
 fn fail_leader(sim: &mut dyn Simulation, fault: fn(Target) -> Fault) -> ProcessId {
     sim.run_until(5 * SECOND);
-    step_until(sim, "a task", |sim| leader(sim).is_some_and(|node| sim.kernel().current_task(node).is_some()));
+    step_until(sim, "a task", |sim| leader(sim).is_some_and(|node| sim.node(node).work().task().is_some()));
     let old = leader(sim).expect("a leader");
     inject(sim, fault(Target::Process(old)));
     old
 }
 
 fn wait_for_successor(sim: &mut dyn Simulation, old: ProcessId) -> ProcessId {
-    step_until(sim, "a sale", |sim| sim.kernel().store.ledger.back().is_some_and(|row| row.writer != old));
+    step_until(sim, "a sale", |sim| sim.store().ledger.back().is_some_and(|row| row.writer != old));
     leader(sim).expect("a leader")
 }
 
@@ -54,9 +54,7 @@ fn a_stale_write_is_told_as_the_pause_the_takeover_and_the_result() {
             };
             assert_ends_with(sim.as_ref(), "still thinks");
             inject(sim.as_mut(), Fault::Resume(Target::Process(old), ResumeOrder::TimersFirst));
-            step_until(sim.as_mut(), "the write", |sim| {
-                sim.kernel().store.stats.rejected + sim.kernel().store.stats.corrupted > 0
-            });
+            step_until(sim.as_mut(), "the write", |sim| sim.store().stats.rejected + sim.store().stats.corrupted > 0);
             assert_ends_with(sim.as_ref(), result);
         }
     }

@@ -22,7 +22,7 @@ fn run_with_stale_leader(
         set_flag(scenario, "check_quorum", false);
     });
     let old = wait_for_leader(sim.as_mut());
-    let others: Vec<ProcessId> = sim.kernel().topology.nodes().filter(|&node| node != old).collect();
+    let others: Vec<ProcessId> = sim.topology().nodes().filter(|&node| node != old).collect();
     for other in others {
         inject(sim.as_mut(), Fault::CutLink { from: Target::Process(old), to: Target::Process(other), both: true });
     }
@@ -48,15 +48,11 @@ fn fenced_write_is_traced_to_the_newer_token() {
 
 #[test]
 fn corruption_is_traced_to_the_accepted_stale_write() {
-    let (sim, _) = run_with_stale_leader(FencingMode::Off, |sim| sim.kernel().store.last_corruption.is_some());
+    let (sim, _) = run_with_stale_leader(FencingMode::Off, |sim| sim.store().last_corruption.is_some());
     assert_eq!(run_question(sim.as_ref()), Question::Corruption);
     let explanation = ask(sim.as_ref(), "raft", Question::Corruption);
     assert!(full_text(&explanation).contains("Fencing is off"), "{}", full_text(&explanation));
-    assert!(
-        links_to(&explanation, sim.kernel().store.last_corruption.expect("damage").event),
-        "{}",
-        full_text(&explanation)
-    );
+    assert!(links_to(&explanation, sim.store().last_corruption.expect("damage").event), "{}", full_text(&explanation));
 }
 
 #[test]

@@ -2,9 +2,8 @@
 
 use super::helpers::{ask, cites, full_text, inject, leader, links_to, open_sim, step_until, wait_for_leader};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{
-    DisplayValue, EventKind, Fault, MILLISECOND, ProcessId, SECOND, ShortText, Simulation, Status, Target,
+    DisplayValue, EventKind, Fault, MILLISECOND, ProcessId, SECOND, ShortText, Simulation, Target,
 };
 use conclave_text::Words;
 use conclave_text::headline::headline;
@@ -19,8 +18,7 @@ fn node(number: u8) -> Target {
 }
 
 fn running(sim: &dyn Simulation) -> Vec<ProcessId> {
-    let kernel = sim.kernel();
-    kernel.topology.nodes().filter(|&node| kernel.statuses[kernel.topology.slot(node)] == Status::Up).collect()
+    sim.topology().nodes().filter(|&node| sim.node(node).is_up()).collect()
 }
 
 fn row(sim: &dyn Simulation, process: ProcessId, id: &str) -> DisplayValue {
@@ -45,7 +43,7 @@ fn fail_over(sim: &mut dyn Simulation) -> Failover {
     let deadline = sim.now() + 60 * SECOND;
     while leader(sim).is_none() {
         assert!(sim.now() < deadline, "no leader was elected");
-        if first_candidate.is_none() && sim.kernel().resolve(Target::Candidate).is_none() {
+        if first_candidate.is_none() && sim.resolve(Target::Candidate).is_none() {
             let rings =
                 running(sim).into_iter().filter_map(|node| Some((sim.inspect(node).timer_progress?.due_at, node)));
             let first = rings.min().map(|(_, node)| node);
@@ -54,7 +52,7 @@ fn fail_over(sim: &mut dyn Simulation) -> Failover {
             emptiest_ring = emptiest_ring.or(first);
         }
         sim.step();
-        first_candidate = first_candidate.or(sim.kernel().resolve(Target::Candidate));
+        first_candidate = first_candidate.or(sim.resolve(Target::Candidate));
     }
     Failover { old, new: leader(sim).expect("a leader"), first_candidate, emptiest_ring }
 }
@@ -62,11 +60,12 @@ fn fail_over(sim: &mut dyn Simulation) -> Failover {
 /// The part of the headline that must be there, according to the state of the cluster.
 fn expected_reason(sim: &dyn Simulation, protocol: &str, failover: &Failover) -> String {
     let Failover { old, new, first_candidate, .. } = *failover;
-    let (total, running) = (sim.kernel().topology.nodes, running(sim));
+    let total = sim.topology().nodes;
+    let running = running(sim);
     let majority = format!("{} of {total}", total / 2 + 1);
     let rival = first_candidate.filter(|&first| first != new);
     let term = sim.inspect(new).role_state.term;
-    let mut attempts = sim.facts().candidacies.recent().iter().filter(|one| one.from >= sim.kernel().last_fault_at);
+    let mut attempts = sim.facts().candidacies().recent().iter().filter(|one| one.from >= sim.facts().last_fault_at());
     let has_lost_before = attempts.any(|one| one.node == new && one.proposed_term() != term);
     match (protocol, rival) {
         ("raft" | "paxos", _) if has_lost_before => format!("{new} won as soon as it had a majority: {majority}"),
@@ -139,7 +138,7 @@ fn a_new_leader_is_never_said_to_have_no_followers() {
 fn a_forced_election_is_not_called_a_timeout() {
     let mut sim = open_sim("raft", |_| ());
     let old = wait_for_leader(sim.as_mut());
-    let follower = sim.kernel().resolve(Target::Follower).expect("a follower");
+    let follower = sim.resolve(Target::Follower).expect("a follower");
     inject(sim.as_mut(), Fault::TimeoutNow(Target::Process(follower)));
     step_until(sim.as_mut(), "a new leader", |sim| leader(sim).is_some_and(|new| new != old));
     assert!(
@@ -185,7 +184,7 @@ fn an_unreachable_higher_id_is_not_said_to_be_down() {
         for fault in [Fault::Crash(node(5)), Fault::Isolate(node(5)), Fault::Restart(node(5)), Fault::Pause(node(5))] {
             inject(sim.as_mut(), fault);
         }
-        step_until(sim.as_mut(), "N4 to lead", |sim| sim.kernel().role_states[3].role == Role::Leader);
+        step_until(sim.as_mut(), "N4 to lead", |sim| sim.node(ProcessId::Node(4)).is_leader());
         let reason =
             conclave_text::narrators::win_reason(&Words::for_algorithm(protocol), sim.as_ref(), ProcessId::Node(4));
         assert!(reason.as_ref().is_some_and(|reason| reason.contains(expected)), "{reason:?}");
@@ -229,7 +228,7 @@ fn why_blames_only_the_partition_that_cuts_the_link() {
         running(sim.as_ref()).into_iter().filter(|&node| node != old).map(Target::Process).collect();
     let cut = inject(sim.as_mut(), Fault::Partition(vec![Vec::new(), vec![Target::Leader]]));
     let unrelated = inject(sim.as_mut(), Fault::CutLink { from: others[0], to: others[1], both: false });
-    step_until(sim.as_mut(), "two leaders", |sim| sim.kernel().metrics.has_multiple_leaders());
+    step_until(sim.as_mut(), "two leaders", |sim| sim.facts().has_rival_claims());
     let answer = ask(sim.as_ref(), "raft", Question::Leader(old));
     assert!(links_to(&answer, cut) && !links_to(&answer, unrelated), "{}", full_text(&answer));
 }

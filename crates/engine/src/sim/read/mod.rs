@@ -1,0 +1,13 @@
+//! The interface through which other crates read the current state of a run. `facts` covers what has happened in it.
+
+#![warn(missing_docs)]
+
+mod cluster;
+mod messages;
+mod node;
+mod progress;
+mod store;
+
+pub use node::{DiskState, Node};
+pub use progress::LastStep;
+pub use store::Work;
