@@ -82,6 +82,17 @@ test("with reduced motion, a figure keeps its still until it is played", async (
   await expect(fallbackImage).toBeHidden();
 });
 
+test("a figure that starts over reports its leader again", async ({ page }) => {
+  const scenario = `algorithm: raft\nscript: [{ at: 1s, caption: "Calm." }]\nfigure: {}`;
+  const listener = `<script>window.leaders = [];
+    document.querySelector("leader-election").addEventListener("leader", (e) => leaders.push(e.detail.node))</script>`;
+  const { player } = (await ElementHost.open(page, element(scenario) + listener)).element();
+  await expect(player.figureButton).toHaveText("Replay", { timeout: 30_000 });
+  const [leader] = await page.evaluate(() => window.leaders.splice(0));
+  await player.figureButton.press("Enter");
+  await expect.poll(() => page.evaluate(() => window.leaders)).toEqual([leader]);
+});
+
 test("a player shows captions in place of its headline, fits its slide and hands keys back", async ({ page }) => {
   const host = await ElementHost.open(
     page,
