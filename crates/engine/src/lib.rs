@@ -14,7 +14,22 @@
 //! Times are simulated microseconds since the start of the run.
 //!
 //! ```
-#![doc = include_str!("../examples/standings.rs")]
+//! use conclave_engine::scenarios::{Scenario, algorithm_registry::Algorithm};
+//! use conclave_engine::sim::facts::Standing;
+//! use conclave_engine::sim::{DEFAULT_CAPACITY, Fault, Initiator, Role, SECOND, Target};
+//!
+//! let raft = Algorithm::by_id("raft").expect("a built-in algorithm");
+//! let mut sim = Scenario::new(raft).open_with_history(DEFAULT_CAPACITY).expect("a valid scenario");
+//! sim.run_until(2 * SECOND);
+//! let old_leader = sim.leader().expect("a leader");
+//! sim.inject(Initiator::User, &Fault::Isolate(Target::Process(old_leader)));
+//! sim.run_until(4 * SECOND);
+//!
+//! assert_eq!(sim.node(old_leader).role(), Role::Leader);
+//! assert_eq!(sim.node(old_leader).standing(), Standing::ReplacedLeader);
+//! for tenure in sim.facts().tenures() {
+//!     println!("{} became leader at {} µs", tenure.process, tenure.from);
+//! }
 //! ```
 //!
 //! To run a scenario that has a script, such as a [`BuiltinScenario`](scenarios::builtin::BuiltinScenario), put it in a

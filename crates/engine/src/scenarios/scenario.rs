@@ -10,6 +10,8 @@ use crate::sim::{
     WorkloadConfig,
 };
 
+/// A cluster, its settings and a script. Create one with [`new`](Self::new), and run it with
+/// [`open_with_history`](Self::open_with_history).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Scenario {
     pub title: String,

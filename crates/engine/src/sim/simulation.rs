@@ -69,7 +69,7 @@ pub trait Simulation: std::any::Any + HasKernel {
     fn election_requirements(&self, process: ProcessId) -> ElectionRequirements;
     /// Whether the `available` nodes are enough to elect a leader, according to `process`. True if it has crashed.
     fn has_election_quorum(&self, process: ProcessId, available: NodeSet) -> bool;
-    /// The membership that `node` goes by. After a forced recovery, it can differ from [`members`](#method.members) for good.
+    /// The membership that `node` goes by. After a forced recovery, it can differ from the leader's for good.
     fn members_of(&self, node: ProcessId) -> Members;
     /// Whether `nodes` are a quorum for `leader`, by its own membership if it keeps one.
     fn is_quorum(&self, leader: ProcessId, nodes: NodeSet) -> bool;

@@ -1,9 +1,7 @@
 //! Leader election with a compare-and-set lease: expiry, release, clock drift and random faults.
 
 use conclave_engine::protocols::lease::{LeaseSettings, Process, RetryPolicy};
-use conclave_engine::sim::{
-    Fault, MILLISECOND, ProcessId, ResumeOrder, SECOND, Simulation, Target, Verdict, WorldConfig,
-};
+use conclave_engine::sim::{Fault, MILLISECOND, ProcessId, ResumeOrder, SECOND, Target, Verdict, WorldConfig};
 use conclave_test_support::chaos::{AllowedFaults, Chaos};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 

@@ -2,7 +2,9 @@
 
 use crate::facts::{for_each_run, play};
 use conclave_engine::sim::facts::Standing;
-use conclave_engine::sim::{Fault, Initiator, MINUTE, Node, ProcessId, ResumeOrder, SECOND, Simulation, Target};
+use conclave_engine::sim::{
+    Event, EventKind, Fault, Initiator, MINUTE, Node, ProcessId, ResumeOrder, Role, SECOND, Simulation, Target,
+};
 use conclave_formats::document::parse_scenario;
 
 /// A settled cluster and its leader.
@@ -143,4 +145,16 @@ fn only_a_wait_for_the_first_leader_is_a_startup_outage() {
 fn a_run_without_a_history_does_not_pass_for_one_without_outages() {
     let scenario = parse_scenario("algorithm: raft").expect("a valid file").scenario;
     scenario.open().expect("a valid scenario").facts().outages().count();
+}
+
+#[test]
+fn candidate_transitions_are_those_in_the_events() {
+    let is_transition =
+        |event: &&Event| matches!(event.kind, EventKind::RoleChanged(state) if state.role == Role::Candidate);
+    for_each_run(8, |algorithm, seed, run| {
+        let sim = play(algorithm, seed, 1 << 22, |_| {});
+        let count = sim.history().events().filter(is_transition).count();
+        assert_eq!(sim.facts().candidate_transitions(), count as u64, "{run}");
+        sim.facts().tenures().len()
+    });
 }

@@ -105,7 +105,8 @@ proptest! {
         }
         sliced.run_until(3 * SECOND);
         prop_assert_eq!(whole.history().digest(), sliced.history().digest());
-        prop_assert_eq!(whole.sim().facts().time_without_running_leader(), sliced.sim().facts().time_without_running_leader());
+        let leaderless_time = |sim: &dyn Simulation| sim.facts().time_without_running_leader();
+        prop_assert_eq!(leaderless_time(&whole), leaderless_time(&sliced));
     }
 
     #[test]

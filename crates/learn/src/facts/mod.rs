@@ -72,7 +72,7 @@ pub fn lookup(sim: &dyn Simulation, path: &str) -> Option<Fact> {
         ("two_leaders", "ms") => number(facts.time_with_rival_claims() / MILLISECOND),
         ("since_fault", "") => text(format_duration(floor_to_ms(sim.now() - sim.history().actions.last()?.at))),
         ("acts", "") => number(sim.history().actions.len() as u64),
-        ("elections", "") => number(facts.elections().all().count() as u64),
+        ("elections", "") => number(facts.candidate_transitions()),
         ("answers", "stale") => number(check_linearizability(sim.clients()).stale_reads.len() as u64),
         ("answers", "found") => Some(last_read_value(sim.clients()).map_or(Fact::Empty, Fact::Text)),
         ("answers", id) => count_events(

@@ -17,7 +17,7 @@ pub struct Outage {
 
 /// # Outages and overlaps
 ///
-/// These need a history.
+/// In a run without a history, the [`Periods`] are empty.
 impl<'a> Facts<'a> {
     /// The outages in order, without those that took no time.
     ///
@@ -25,7 +25,7 @@ impl<'a> Facts<'a> {
     ///   exchange messages with. An outage begins at the fault, before any node notices. It ends once enough followers
     ///   know the leader, which can be a little after the election.
     /// - **The other algorithms** are available while one of the [`acting_leaders`](Self::acting_leaders) is
-    ///   [working](crate::sim::Node::is_working), even if it is cut off.
+    ///   [working](crate::sim::Node::is_working), which a paused node isn't and an isolated one is.
     ///
     /// A write that is both sent and acknowledged during an outage divides it in two. Single-decree Paxos
     /// [elects no leader](Simulation::elects_leader), so its one outage never ends.
@@ -49,7 +49,7 @@ impl<'a> Facts<'a> {
         &self.kernel.facts.availability.outages
     }
 
-    /// The outages by the standard of exercises. They ask for a majority even in Bully and Ring, and for a running
+    /// The outages by a stricter standard, which asks for a majority even in Bully and Ring, and for a running
     /// leader where a service elects it.
     pub fn periods_without_majority(self) -> &'a Periods {
         &self.kernel.facts.availability.without_majority

@@ -21,6 +21,11 @@ impl<'a> Facts<'a> {
         &self.kernel.facts.candidacies
     }
 
+    /// How often a node has become a candidate, or moved to another term or phase as one. One election can have many.
+    pub fn candidate_transitions(self) -> u64 {
+        self.kernel.facts.candidate_transitions
+    }
+
     /// Each time that a leader gave up its role without crashing, and why.
     pub fn step_downs(self) -> &'a [StepDown] {
         &self.kernel.facts.step_downs
@@ -53,6 +58,7 @@ pub(crate) struct RecordedFacts {
     pub(in crate::sim) availability: Availability,
     elections: Elections,
     candidacies: Candidacies,
+    candidate_transitions: u64,
     step_downs: Vec<StepDown>,
     pub(in crate::sim) commits: Commits,
     violations: Vec<InvariantStatus>,
@@ -109,6 +115,7 @@ impl RecordedFacts {
                 self.step_downs.push(StepDown::new(sim, &self.step, node, before.term, &self.candidacies));
                 self.commits.remember(sim.inspect(node).replica.as_ref());
             }
+            self.candidate_transitions += u64::from(before != after && after.role == Role::Candidate);
             if before != after || self.step.process == Some(node) {
                 self.candidacies.record_role(sim, &self.step, node, before, after);
             }

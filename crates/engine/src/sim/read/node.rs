@@ -60,7 +60,8 @@ impl<'a> Node<'a> {
         self.role_state().term
     }
 
-    /// The last leader that it learned of, which may be itself or long out of date.
+    /// The node that it believes to be leader, perhaps itself or a long-replaced one. `None` if it is down or has given
+    /// up on its leader.
     pub fn known_leader(self) -> Option<ProcessId> {
         self.role_state().leader
     }

@@ -1,7 +1,7 @@
 //! Raft log replication and commitment.
 
 use conclave_engine::protocols::raft::{AppendEntriesReply, Command, Message, Raft, Role, Settings};
-use conclave_engine::sim::{EventKind, Fault, MessageSelector, Note, Reason, Request, Response, ShortText, Simulation};
+use conclave_engine::sim::{EventKind, Fault, MessageSelector, Note, Reason, Request, Response, ShortText};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};
 use conclave_test_support::raft_harness::{RaftHarness, append, append_ok, disk, vote};

@@ -2,7 +2,7 @@
 
 use conclave_engine::protocols::paxos::{Mode, Paxos, PaxosSettings, Switch};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Fault, Flight, MembershipChange, SECOND, Simulation, Target};
+use conclave_engine::sim::{Fault, Flight, MembershipChange, SECOND, Target};
 use conclave_test_support::cluster::{TestCluster, ms, n};
 use conclave_test_support::paxos_fixtures::{ballot, disk};
 

@@ -4,7 +4,7 @@
 use conclave_engine::protocols::raft::{Disk, Invariants, Raft, Settings, Switch};
 use conclave_engine::sim::{
     Fault, InvariantChecker, InvariantStatus, MILLISECOND, MessageSelector, NetworkConfig, SECOND, SettingScope,
-    Settings as _, Simulation, Target, Topology, Value, Verdict, Verdicts, World, WorldConfig, field_by_id,
+    Settings as _, Target, Topology, Value, Verdict, Verdicts, World, WorldConfig, field_by_id,
 };
 use conclave_test_support::cluster::{TestCluster, ms, n, target};
 use conclave_test_support::manual_raft::{ManualRaft, RaftOps, manual_raft, manual_settings};

@@ -2,7 +2,7 @@
 
 use conclave_engine::protocols::zookeeper::{RecipeSettings, Switch, Switches};
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Fault, Job, MessageSelector, ProcessId, Simulation, Target, WriteOutcome};
+use conclave_engine::sim::{Fault, Job, MessageSelector, ProcessId, Target, WriteOutcome};
 use conclave_test_support::cluster::{ms, n};
 use conclave_test_support::recipe_cluster::{Contenders, queued};
 
