@@ -24,8 +24,8 @@ impl<'a> Facts<'a> {
     /// - **Raft, Paxos, Zab and custom code** are available while a running leader is followed by a quorum that it can
     ///   exchange messages with. An outage begins at the fault, before any node notices. It ends once enough followers
     ///   know the leader, which can be a little after the election.
-    /// - **The other algorithms** are available while one of the [`acting_leaders`](Self::acting_leaders) is
-    ///   [working](crate::sim::Node::is_working), which a paused node isn't and an isolated one is.
+    /// - **The other algorithms** are available while the application runs on one of the
+    ///   [`acting_leaders`](Self::acting_leaders), even if that node is partitioned from the rest.
     ///
     /// A write that is both sent and acknowledged during an outage divides it in two. Single-decree Paxos
     /// [elects no leader](Simulation::elects_leader), so its one outage never ends.
@@ -39,7 +39,7 @@ impl<'a> Facts<'a> {
         let outages = periods.map(|(index, &period)| Outage {
             period,
             is_startup: index == 0,
-            ended_by: availability.enders.get(index).copied(),
+            ended_by: availability.ended_by.get(index).copied(),
         });
         outages.filter(|outage| !outage.period.is_instant())
     }
@@ -70,7 +70,7 @@ impl<'a> Facts<'a> {
 pub(in crate::sim) struct Availability {
     pub(super) outages: Periods,
     /// The leader that ended each of the outages that are over.
-    enders: Vec<ProcessId>,
+    ended_by: Vec<ProcessId>,
     without_majority: Periods,
     overlaps: Periods,
     store_outages: Periods,
@@ -123,7 +123,7 @@ impl Availability {
         let now = sim.now();
         // A leader that returns and steps down in one instant doesn't interrupt an outage, unless it serves a client.
         if self.served_at != Some(now) && self.outages.reopen(now) {
-            self.enders.pop();
+            self.ended_by.pop();
         }
         if !self.outages.is_ongoing() {
             self.outage_event = sim.event_count();
@@ -134,7 +134,7 @@ impl Availability {
     fn end_outage(&mut self, now: Micros, leader: ProcessId) {
         if self.outages.is_ongoing() {
             self.outages.set(now, false);
-            self.enders.push(leader);
+            self.ended_by.push(leader);
         }
     }
 }

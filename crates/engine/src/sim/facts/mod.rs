@@ -1,7 +1,7 @@
 //! What has happened in a run: tenures, outages, elections, step-downs, violations and the fate of each write.
 //!
-//! Start from `sim.facts()`, which returns [`Facts`]. Every definition of a leader, an outage or an overlap is here, and
-//! other code only formats them. Facts rewind with the run, and outlast its bounded event history.
+//! Start from `sim.facts()`, which returns [`Facts`]. Definitions of leaders, outages and overlaps belong here.
+//! Facts rewind with the run, and outlast its bounded event history.
 //!
 //! # Which nodes lead?
 //!

@@ -186,7 +186,7 @@ impl Network {
         !self.is_cut(one, other) && !self.is_cut(other, one)
     }
 
-    /// Whether `process` is cut off from the rest of `group` in both directions. False if the group has no one else.
+    /// Whether `process` is cut off from the rest of `group` in both directions. False if it is the only member.
     pub fn separates(&self, process: ProcessId, group: impl Iterator<Item = ProcessId>) -> bool {
         let mut others = group.filter(|&other| other != process).peekable();
         others.peek().is_some() && others.all(|other| self.is_cut(process, other) && self.is_cut(other, process))

@@ -61,7 +61,7 @@ impl dyn Simulation {
         !kernel.drop_filters.is_empty() || !kernel.delay_filters.is_empty()
     }
 
-    /// Whether such a filter drops every message from one process to another.
+    /// Whether a message filter drops every message from one process to another.
     pub fn filters_out(&self, from: ProcessId, to: ProcessId) -> bool {
         let covers = |end: Option<Target>, process| end.is_none_or(|end| self.resolve(end) == Some(process));
         let mut lasting = self.kernel().drop_filters.iter().filter(|filter| !filter.once && filter.kind.is_none());

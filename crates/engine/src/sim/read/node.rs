@@ -50,7 +50,7 @@ impl<'a> Node<'a> {
         self.role_state().role
     }
 
-    /// Whether it considers itself leader, rightly or not.
+    /// Whether the node considers itself leader, even if it has been replaced.
     pub fn is_leader(self) -> bool {
         self.role() == Role::Leader
     }
@@ -60,8 +60,7 @@ impl<'a> Node<'a> {
         self.role_state().term
     }
 
-    /// The node that it believes to be leader, perhaps itself or a long-replaced one. `None` if it is down or has given
-    /// up on its leader.
+    /// The leader according to this node, which may be stale. `None` if the node is down or has no leader.
     pub fn known_leader(self) -> Option<ProcessId> {
         self.role_state().leader
     }
@@ -167,7 +166,7 @@ impl Node<'_> {
         self.kernel().connected_nodes(self.id)
     }
 
-    /// Whether those nodes are a quorum, by its own membership.
+    /// Whether the node is connected to a quorum, according to its own membership.
     pub fn reaches_quorum(self) -> bool {
         self.sim.is_quorum(self.id, self.connected_nodes())
     }

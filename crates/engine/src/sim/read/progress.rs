@@ -1,4 +1,4 @@
-//! Reads how far a run has got.
+//! Reads a run's progress.
 
 use crate::sim::{Event, EventId, Micros, Simulation};
 
@@ -34,7 +34,7 @@ impl dyn Simulation {
         LastStep { at: kernel.last_step_at, first_event: kernel.step_event() }
     }
 
-    /// The events of that step that the history retains, newest first.
+    /// The last step's retained events, newest first.
     pub fn last_step_events(&self) -> impl Iterator<Item = &Event> {
         let first = self.kernel().step_event();
         self.history().events().rev().take_while(move |event| event.id >= first)

@@ -69,7 +69,7 @@ impl Work<'_> {
         self.node.kernel().current_task(self.node.id())
     }
 
-    /// The write that will end that task.
+    /// The write that will complete the node's current task.
     pub fn next_write(self) -> Option<StoreMessage> {
         let worker = self.worker();
         let WorkerStage::Processing { number, finishes } = worker.stage else { return None };
