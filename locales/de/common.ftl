@@ -106,9 +106,9 @@ common-event-not_acted = Die Aktion hatte keine Wirkung: { $why }.
 common-works-idle = { $at } beendet den Workload des Leaders.
 common-works-raising_fence = { $at } fordert den Store auf, niedrigere Fencing-Token abzulehnen.
 common-works-reading = { $at } liest den aktuellen Zustand aus dem Store.
-common-works-ready = { $at } ist bereit für Arbeitsschritt { $number }.
-common-works-acting = { $at } beginnt mit Arbeitsschritt { $number }.
-common-works-waiting = { $at } sendet den Schreibzugriff für Arbeitsschritt { $number }.
+common-works-ready = { $at } beginnt mit { $item }.
+common-works-acting = { $at } beendet die Arbeit an { $item }.
+common-works-waiting = { $at } hat noch keine Antwort auf den Schreibzugriff für { $item }.
 common-works-refused = { $at } wird vom Store per Fencing ausgesperrt und beendet seinen Workload.
 
 ## Messages to and from the store

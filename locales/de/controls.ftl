@@ -122,7 +122,7 @@ announce-redone = Aktion wiederholt.
 
 notice-no-milestone = Kein passender Meilenstein gefunden. Conclave sucht bis zu zwei Minuten voraus.
 notice-no-effect = Die Aktion hatte keine Wirkung: { $reason }.
-notice-run-branched = Du hast die Vergangenheit geändert, daher verzweigt der Lauf hier. Das Original bleibt als { $name } erhalten.
+notice-run-branched = Deine Aktion nach dem Zurückspulen hat einen neuen Lauf begonnen. Das Original steht unter „Mehr“ als { $name }.
 notice-full-screen-blocked = Der Browser hat den Vollbildmodus blockiert.
 # Completes "using ..." after an invalid speed in a URL.
 notice-default-speed = das Standardtempo
@@ -246,3 +246,19 @@ action-clock-drift =
     }
 action-value-on = an
 action-value-off = aus
+
+## The Timeout menu
+
+timeout-picker = Timeout
+timeout-detection = Timeout der Ausfallerkennung
+timeout-loss = Paketverlust
+timeout-note =
+    Ein kürzerer Timeout bemerkt Ausfälle früher, hält aber auch verlorene Pakete dafür. { $has_faults ->
+        [true] Jede Änderung wiederholt deine Fehler.
+       *[false] Jede Änderung startet den Lauf neu.
+    }
+timeout-skipped =
+    { $count ->
+        [one] Eine deiner Aktionen hat
+       *[other] { $count } deiner Aktionen haben
+    } in dieser Wiederholung kein Gegenstück. Gehe zurück, um den ursprünglichen Lauf zu sehen.

@@ -30,9 +30,9 @@ headline-damage-seat = Platz { $number } wurde doppelt verkauft
 headline-damage-job = Job { $number } lief doppelt
 headline-damage-offset = Offset { $number } wurde doppelt geschrieben
 headline-damage-stale-write = { $node } hat als alter Leader geschrieben
-headline-rivals-seat = { $old } wusste nichts von der Ablösung durch { $new }, also haben beide den Platz verkauft.
-headline-rivals-job = { $old } wusste nichts von der Ablösung durch { $new }, also haben beide den Job gestartet.
-headline-rivals-offset = { $old } wusste nichts von der Ablösung durch { $new }, also haben beide dort einen Record geschrieben.
+headline-rivals-seat = { $old } beschloss, Platz { $number } zu verkaufen, ohne von { $new } zu wissen, der ihn auch verkaufte.
+headline-rivals-job = { $old } beschloss, Job { $number } zu starten, ohne von { $new } zu wissen, der ihn auch startete.
+headline-rivals-offset = { $old } beschloss, Offset { $number } zu schreiben, ohne von { $new } zu wissen, der ihn auch schrieb.
 headline-rivals-equal = { $old } und { $new } handelten beide als Leader.
 headline-matching-votes = { $node } hat { $count } der { $needed } Stimmen gesehen, die denselben Server nennen müssen.
 headline-damage-unchecked = Der Store prüft nicht, wer Leader ist.
@@ -45,7 +45,7 @@ headline-seat-was-sold = { $node } hatte Platz { $number } schon verkauft.
 headline-seat-was-free = Platz { $number } war noch frei, aber { $node } durfte ihn nicht mehr verkaufen.
 headline-token-is-term = Jeder Schreibvorgang trägt ein Token: { $term_word } des Leaders.
 headline-token-grows = Jeder neue Leader schreibt mit einem höheren Token.
-headline-token-from-store = Der Store vergibt die Tokens, also kann nur der Leader schreiben, der zuletzt gefragt hat. Der alte Leader kann erneut fragen.
+headline-token-from-store = Der Store vergibt die Tokens, also kann nur der Leader schreiben, der zuletzt gefragt hat.
 headline-token-registered = { $node } hat Token { $token } schon angemeldet, also darf jetzt nur { $node } schreiben.
 headline-failover = Der Failover dauerte { $time }.
 headline-leaderless-gap = { $time } lang führte kein Knoten.
@@ -54,7 +54,7 @@ headline-steps-down = { $node } tritt zurück: { $reason }.
 headline-cause-higher-term = er erfuhr durch { $from } von { $term }
 headline-cause-message = er erhielt { $message } von { $from }
 headline-cause-lost-quorum = er verlor sein Quorum und hatte nur { $heard } von { $quorum } nötigen Knoten
-headline-cause-fenced = der Store kannte ein höheres Token
+headline-cause-fenced = der Store lehnte sein Token ab
 headline-cause-removed = er verlor sein Stimmrecht
 headline-cause-ordered = ein Operator hat es angeordnet
 headline-cause-replaced = der Controller hatte { $leader } ernannt
@@ -72,11 +72,7 @@ headline-link-cut = Die Verbindung zwischen { $a } und { $b } ist getrennt.
 headline-links-cut = Die Verbindungen { $links } sind getrennt.
 headline-many-links-cut = { $count } Verbindungen sind getrennt.
 headline-direction = von { $from } zu { $to }
-headline-link-cut-one-way =
-    { $count ->
-        [one] Die Verbindung { $directions } ist nur in dieser Richtung getrennt.
-       *[other] Die Verbindungen { $directions } sind nur in dieser Richtung getrennt.
-    }
+headline-link-cut-one-way = Die Verbindung von { $from } zu { $to } ist nur in dieser Richtung getrennt.
 headline-many-links-cut-one-way = { $count } Verbindungen sind nur in einer Richtung getrennt.
 headline-service-stopped =
     { $count ->
@@ -112,7 +108,11 @@ headline-followers =
        *[other] Die Follower sind { $nodes }.
     }
 headline-late-write = Ein Schreibvorgang des alten Leaders { $node } ist unterwegs zum Store.
-headline-not-running = Es gibt einen Ausfall bei { $names }.
+headline-not-running =
+    { $names } { $count ->
+        [one] läuft
+       *[other] laufen
+    } nicht.
 headline-not-following = Noch ohne diesen Leader: { $nodes }.
 headline-uninformed =
     { $count ->
@@ -160,9 +160,17 @@ headline-service-majority =
     }
 names-store-phrases = der Store|den Store|dem Store
 names-service-phrases = der Dienst|den Dienst|dem Dienst|der Lease-Dienst|den Lease-Dienst|dem Lease-Dienst|der Lease-Dienst (S1)|den Lease-Dienst (S1)|der Controller|den Controller|dem Controller|der Controller (S1)|den Controller (S1)
-headline-leader-crashed = Leader { $leader } ist abgestürzt
+headline-leader-crashed =
+    { $database ->
+        [true] Primary
+       *[false] Leader
+    } { $leader } ist abgestürzt
 headline-crash-undetected = Die anderen Knoten haben es noch nicht bemerkt. { $next }
-headline-no-leader = Kein Leader
+headline-no-leader =
+    { $database ->
+        [true] Kein Primary
+       *[false] Kein Leader
+    }
 headline-no-leader-yet = { $count } Knoten, noch kein Leader
 headline-no-timers = Kein Knoten handelt als Leader.
 headline-scripted-timeout = Das Szenario löst bei einem Knoten einen Timeout aus.
@@ -177,7 +185,7 @@ headline-candidates =
 headline-vote-count = { $node } hat { $count } von { $needed } nötigen { $unit }.
 headline-asking = { $node } bittet um { $unit }
 headline-votes-to-lead = { $node } hat { $count } von { $needed } nötigen { $unit }, um{ $in_term } Leader zu werden.
-headline-refused = { $node } bekam keine Stimme von { $nodes }.
+headline-refused = { $voter } verweigerte { $node } die Stimme: { $reason }.
 headline-refused-for-log =
     { $count ->
         [one] Sein Log ist aktueller.
@@ -253,3 +261,40 @@ announce-held = Angehalten. { $title }. { $detail }
 notice-load-failed = Ein Teil der App konnte nicht geladen werden. Prüfe deine Verbindung. Wenn sie funktioniert, lade die Seite neu, um die neueste Version zu erhalten.
 notice-reload = Neu laden
 notice-retry = Erneut versuchen
+panel-badge-data-loss = Daten verloren
+
+## The leader's standing, and a cluster at rest
+
+headline-replaced = { $node } wurde abgelöst
+headline-suspended = Die Session von { $node } ist gefährdet (Jeopardy)
+headline-paused =
+    { $database ->
+        [true] Primary
+       *[false] Leader
+    } { $node } ist pausiert
+headline-cannot-commit =
+    { $database ->
+        [true] Primary
+       *[false] Leader
+    } { $node } kann nicht committen
+headline-without-service =
+    { $database ->
+        [true] Primary
+       *[false] Leader
+    } { $node } erreicht den Dienst nicht
+headline-leader-cut-off = Leader { $node } hat Follower verloren
+headline-primary = { $node } ist der Primary
+headline-synchronizing = Die Logs werden abgeglichen
+headline-healthy = Alle Knoten laufen und sind verbunden.
+headline-challenged = { $node } hat eine Wahl begonnen, obwohl { $leader } noch läuft.
+headline-cut-off =
+    { $nodes } { $count ->
+        [one] erreicht
+       *[other] erreichen
+    } { $has_service ->
+        [true] den Dienst
+       *[false] den Leader
+    } nicht.
+headline-commits-wait = Commits warten, bis Patroni den synchronen Standby { $node } ersetzt oder austrägt.
+headline-standby = Nur der synchrone Standby { $node } kann übernehmen.
+headline-no-standby = Es gibt gerade keinen synchronen Standby, also ist kein Failover möglich.

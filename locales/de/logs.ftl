@@ -448,7 +448,7 @@ logs-headline-overlapping-leaders = { $count } { $role } gleichzeitig: { $names 
 logs-headline-leader-paused = Leader { $who } ist pausiert
 logs-headline-leader-unreachable = Leader { $who } ist nicht erreichbar
 logs-headline-no-leader = Es gibt keinen { $role }
-logs-headline-no-known-leader = Diese Logs zeigen nicht, ob es zu diesem Zeitpunkt einen { $role } gibt
+logs-headline-no-known-leader = Diese Logs zeigen hier keinen { $role }
 logs-headline-next-leader = { $who } wird um { $at } { $role }.
 logs-headline-leader-unknown = Diese Logs nennen bis zu diesem Zeitpunkt keinen { $role }
 

@@ -604,3 +604,6 @@ files-run-current = aktueller Lauf
 ## Embedded player
 
 embed-replay = Wiederholen
+menu-back-to-run = Zurück zu { $run }
+menu-saved-runs = Frühere Läufe
+panel-why-expand = Ereignisse und Regeln

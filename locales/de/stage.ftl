@@ -283,7 +283,7 @@ stage-note-asks-higher = fragt höhere IDs
 stage-note-electing = startet eine Wahl
 stage-note-electing-short = wählt
 stage-note-tally = { $count } von { $needed } nötigen { $unit }
-stage-note-tally-short = { $count } von { $needed } { $unit }
+stage-note-tally-short = hat { $count }, braucht { $needed }
 stage-note-accepted = Accepted { $ballot }
 stage-note-late-write = schreibt verspätet
 stage-note-late-write-short = verspätet
@@ -343,8 +343,16 @@ stage-store-not-started-short = Bei { $item } pausiert
 stage-store-rejected-sale = Verkauf von Platz { $number } durch { $node } abgelehnt
 stage-store-rejected-item = Schreibvorgang von { $node } für { $item } abgelehnt
 stage-store-rejected-write = Schreibvorgang von { $node } abgelehnt
-stage-store-token-lower = Token { $token } ist kleiner als { $highest }
-stage-store-token-less = Token { $token } < { $highest }
+stage-store-token-lower =
+    { $is_equal ->
+        [true] Token { $token } ist nicht größer als { $highest }
+       *[false] Token { $token } ist kleiner als { $highest }
+    }
+stage-store-token-less =
+    { $is_equal ->
+        [true] Token { $token } = { $highest }
+       *[false] Token { $token } < { $highest }
+    }
 stage-store-stale = Veralteter Schreibvorgang von { $node } für { $item } angenommen
 stage-store-stale-short = Veralteter Schreibvorgang angenommen
 stage-store-sold-again = { $first } hat Platz { $number } an { $first_customer } verkauft, { $node } noch einmal an { $customer }
@@ -596,3 +604,6 @@ number-word-6 = Sechs
 number-word-7 = Sieben
 number-word-8 = Acht
 number-word-9 = Neun
+action-refused = Die Aktion hatte keine Wirkung: { $reason }.
+action-refused-by = Die Aktion hatte bei { $node } keine Wirkung: { $reason }.
+stage-side-nodes = { $count } Knoten

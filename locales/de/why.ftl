@@ -3,7 +3,11 @@
 why-question-event = Warum? { $event }
 why-question-generic = Warum ist das passiert?
 why-question-store-corrupted = Warum ist der Store beschädigt?
-why-question-no-leader = Warum gibt es keinen Leader?
+why-question-no-leader =
+    { $has_claim ->
+        [true] Was stimmt mit dem Leader nicht?
+       *[false] Warum gibt es keinen Leader?
+    }
 why-question-value-chosen = Warum wurde „{ $value }“ gewählt?
 why-question-no-value = Warum ist noch kein Wert gewählt?
 why-decree-chosen = Eine Mehrheit ({ $quorum } Acceptors) hat den Wert in Ballot { $ballot } akzeptiert.
@@ -239,3 +243,6 @@ rule-r31b = In etcd, TiKV und CockroachDB startet ein Server keine Wahl, währen
 rule-r31b-source = etcd/raft; TiKV, store/fsm/peer.rs
 rule-r31c = In etcd und raft-rs sendet der Leader einem Follower nur Heartbeats, solange ein Snapshot für ihn aussteht.
 rule-r31c-source = etcd/raft; raft-rs, src/raft.rs
+why-current-state = Der Cluster jetzt
+why-stalled = Das muss sich ändern, bevor ein Knoten gewinnen kann.
+why-question-lost-writes = Warum gingen bestätigte Schreibvorgänge verloren?

@@ -123,9 +123,9 @@ common-event-not_acted = The action had no effect: { $why }.
 common-works-idle = { $at } stops running the leader's workload.
 common-works-raising_fence = { $at } asks the store to reject lower fencing tokens.
 common-works-reading = { $at } reads the current state from the store.
-common-works-ready = { $at } is ready to process work item { $number }.
-common-works-acting = { $at } starts processing work item { $number }.
-common-works-waiting = { $at } sends the write for work item { $number }.
+common-works-ready = { $at } starts working on { $item }.
+common-works-acting = { $at } finishes its work on { $item }.
+common-works-waiting = { $at } has no answer yet to its write for { $item }.
 common-works-refused = { $at } stops its workload because the store rejected its token.
 
 ## Messages to and from the store

@@ -131,7 +131,7 @@ announce-redone = Action redone.
 
 notice-no-milestone = No matching milestone was found. The search covers only the next two minutes of the run.
 notice-no-effect = The action had no effect: { $reason }.
-notice-run-branched = You took an action after rewinding, which started a new run from this point. The original run is saved as { $name }.
+notice-run-branched = Acting after a rewind started a new run. The original is under More, as { $name }.
 notice-full-screen-blocked = The browser blocked full-screen mode.
 # Completes "using ..." after an invalid speed in a URL.
 notice-default-speed = the default speed
@@ -259,3 +259,19 @@ action-clock-drift =
     }
 action-value-on = on
 action-value-off = off
+
+## The Timeout menu
+
+timeout-picker = Timeout
+timeout-detection = Failure detection timeout
+timeout-loss = Packet loss
+timeout-note =
+    A shorter timeout notices a failure sooner, but mistakes lost packets for one. { $has_faults ->
+        [true] Each change replays your faults.
+       *[false] Each change restarts the run.
+    }
+timeout-skipped =
+    { $count ->
+        [one] One of your actions has
+       *[other] { $count } of your actions have
+    } no counterpart in this replay. Go back for the original run.

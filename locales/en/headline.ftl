@@ -33,9 +33,9 @@ headline-damage-seat = Seat { $number } was sold twice
 headline-damage-job = Job { $number } ran twice
 headline-damage-offset = Offset { $number } was written twice
 headline-damage-stale-write = { $node } made a stale write
-headline-rivals-seat = { $old } didn't know that { $new } had replaced it, so both sold the seat.
-headline-rivals-job = { $old } didn't know that { $new } had replaced it, so both started the job.
-headline-rivals-offset = { $old } didn't know that { $new } had replaced it, so both wrote a record there.
+headline-rivals-seat = { $old } decided to sell seat { $number } without knowing of { $new }, which sold it too.
+headline-rivals-job = { $old } decided to start job { $number } without knowing of { $new }, which started it too.
+headline-rivals-offset = { $old } decided to write offset { $number } without knowing of { $new }, which wrote it too.
 headline-rivals-equal = { $old } and { $new } each acted as the leader.
 headline-matching-votes = { $node } has seen { $count } of the { $needed } votes that must name the same server.
 headline-damage-unchecked = The store doesn't check who leads.
@@ -48,7 +48,7 @@ headline-seat-was-sold = { $node } had already sold seat { $number }.
 headline-seat-was-free = Seat { $number } was still free, but { $node } had lost the right to sell it.
 headline-token-is-term = Each write carries its leader's { $term_word } as a token.
 headline-token-grows = Each new leader writes with a higher token.
-headline-token-from-store = The store issues the tokens, so only the leader that asked last can write. The old leader can ask again.
+headline-token-from-store = The store issues the tokens, so only the leader that asked last can write.
 headline-token-registered = { $node } has already registered token { $token }, so only { $node } may write now.
 headline-failover = The failover took { $time }.
 headline-leaderless-gap = No node led for { $time }.
@@ -58,7 +58,7 @@ headline-steps-down = { $node } steps down: { $reason }.
 headline-cause-higher-term = it learned of { $term } from { $from }
 headline-cause-message = it received { $message } from { $from }
 headline-cause-lost-quorum = it lost its quorum, with only { $heard } of the { $quorum } nodes needed
-headline-cause-fenced = the store had seen a higher token
+headline-cause-fenced = the store rejected its token
 headline-cause-removed = it was removed from the voters
 headline-cause-ordered = an operator told it to
 headline-cause-replaced = the controller had appointed { $leader }
@@ -76,11 +76,7 @@ headline-link-cut = The link between { $a } and { $b } is cut.
 headline-links-cut = The links { $links } are cut.
 headline-many-links-cut = { $count } links are cut.
 headline-direction = from { $from } to { $to }
-headline-link-cut-one-way =
-    { $count ->
-        [one] The link { $directions } is cut in that direction only.
-       *[other] The links { $directions } are cut in that direction only.
-    }
+headline-link-cut-one-way = The link from { $from } to { $to } is cut in that direction only.
 headline-many-links-cut-one-way = { $count } links are cut in one direction only.
 headline-service-stopped =
     { $count ->
@@ -116,7 +112,11 @@ headline-followers =
        *[other] The followers are { $nodes }.
     }
 headline-late-write = A write from the old leader, { $node }, is on its way to the store.
-headline-not-running = Not running: { $names }.
+headline-not-running =
+    { $names } { $count ->
+        [one] isn't
+       *[other] aren't
+    } running.
 headline-not-following = Not following yet: { $nodes }.
 headline-uninformed =
     { $count ->
@@ -167,9 +167,17 @@ headline-service-majority =
 # that the catalogs use. Each phrase also matches with a capital first letter.
 names-store-phrases = the store
 names-service-phrases = the service|the lease service|the lease service (S1)|the controller|the controller (S1)
-headline-leader-crashed = Leader { $leader } crashed
+headline-leader-crashed =
+    { $database ->
+        [true] Primary
+       *[false] Leader
+    } { $leader } crashed
 headline-crash-undetected = The other nodes haven't noticed yet. { $next }
-headline-no-leader = No leader
+headline-no-leader =
+    { $database ->
+        [true] No primary
+       *[false] No leader
+    }
 headline-no-leader-yet = { $count } nodes, no leader yet
 headline-no-timers = No node is acting as leader.
 headline-scripted-timeout = The scenario will make a node time out.
@@ -185,7 +193,7 @@ headline-candidates =
 headline-vote-count = { $node } has { $count } of the { $needed } { $unit } needed.
 headline-asking = { $node } is asking for { $unit }
 headline-votes-to-lead = { $node } has { $count } of the { $needed } { $unit } needed to lead{ $in_term }.
-headline-refused = { $nodes } refused to vote for { $node }.
+headline-refused = { $voter } refused to vote for { $node }: { $reason }.
 headline-refused-for-log =
     { $count ->
         [one] Its log is more up to date.
@@ -262,3 +270,40 @@ announce-held = Paused. { $title }. { $detail }
 notice-load-failed = Part of the app failed to load. Check your connection. If it's fine, reload the page to get the latest version.
 notice-reload = Reload
 notice-retry = Retry
+panel-badge-data-loss = Data lost
+
+## The leader's standing, and a cluster at rest
+
+headline-replaced = { $node } has been replaced
+headline-suspended = { $node }'s session is in jeopardy
+headline-paused =
+    { $database ->
+        [true] Primary
+       *[false] Leader
+    } { $node } is paused
+headline-cannot-commit =
+    { $database ->
+        [true] Primary
+       *[false] Leader
+    } { $node } can't commit
+headline-without-service =
+    { $database ->
+        [true] Primary
+       *[false] Leader
+    } { $node } can't reach the service
+headline-leader-cut-off = Leader { $node } has lost followers
+headline-primary = { $node } is the primary
+headline-synchronizing = The logs are being synchronized
+headline-healthy = Every node is running and connected.
+headline-challenged = { $node } has started an election, although { $leader } is still running.
+headline-cut-off =
+    { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } cut off from { $has_service ->
+        [true] the service
+       *[false] the leader
+    }.
+headline-commits-wait = Commits wait until Patroni replaces or drops the synchronous standby, { $node }.
+headline-standby = Only the synchronous standby, { $node }, can take over.
+headline-no-standby = There is no synchronous standby at the moment, so no failover is possible.

@@ -459,7 +459,7 @@ logs-headline-overlapping-leaders =
 logs-headline-leader-paused = Leader { $who } is paused
 logs-headline-leader-unreachable = Leader { $who } is unreachable
 logs-headline-no-leader = There is no { $role }
-logs-headline-no-known-leader = These logs don't show whether there is a { $role } at this point
+logs-headline-no-known-leader = These logs show no { $role } at this point
 logs-headline-next-leader = { $who } becomes { $role } at { $at }.
 logs-headline-leader-unknown = These logs don't name a { $role } up to this point
 

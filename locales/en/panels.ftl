@@ -617,3 +617,6 @@ files-run-current = current run
 ## Embedded player
 
 embed-replay = Replay
+menu-back-to-run = Back to { $run }
+menu-saved-runs = Earlier runs
+panel-why-expand = Events and rules

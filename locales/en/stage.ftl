@@ -291,7 +291,7 @@ stage-note-electing = runs an election
 stage-note-electing-short = electing
 # $unit is one of the names under "Vote counts".
 stage-note-tally = { $count } of the { $needed } { $unit } needed
-stage-note-tally-short = { $count } of { $needed } { $unit }
+stage-note-tally-short = has { $count }, needs { $needed }
 stage-note-accepted = accepted { $ballot }
 stage-note-late-write = sends a late write
 stage-note-late-write-short = late write
@@ -354,8 +354,16 @@ stage-store-not-started-short = Paused at { $item }
 stage-store-rejected-sale = Rejected { $node }'s sale of seat { $number }
 stage-store-rejected-item = Rejected { $node }'s write for { $item }
 stage-store-rejected-write = Rejected { $node }'s write
-stage-store-token-lower = token { $token } is lower than { $highest }
-stage-store-token-less = token { $token } < { $highest }
+stage-store-token-lower =
+    { $is_equal ->
+        [true] token { $token } is not above { $highest }
+       *[false] token { $token } is lower than { $highest }
+    }
+stage-store-token-less =
+    { $is_equal ->
+        [true] token { $token } = { $highest }
+       *[false] token { $token } < { $highest }
+    }
 stage-store-stale = Accepted { $node }'s stale write for { $item }
 stage-store-stale-short = Accepted a stale write
 stage-store-sold-again = { $first } sold seat { $number } to { $first_customer }, and { $node } sold it again to { $customer }
@@ -622,3 +630,10 @@ number-word-6 = Six
 number-word-7 = Seven
 number-word-8 = Eight
 number-word-9 = Nine
+action-refused = The action had no effect: { $reason }.
+action-refused-by = The action had no effect on { $node }: { $reason }.
+stage-side-nodes =
+    { $count ->
+        [one] 1 node
+       *[other] { $count } nodes
+    }

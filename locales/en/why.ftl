@@ -3,7 +3,11 @@
 why-question-event = Why? { $event }
 why-question-generic = Why did this happen?
 why-question-store-corrupted = Why is the store corrupted?
-why-question-no-leader = Why is there no leader?
+why-question-no-leader =
+    { $has_claim ->
+        [true] What is wrong with the leader?
+       *[false] Why is there no leader?
+    }
 why-question-value-chosen = Why was “{ $value }” chosen?
 why-question-no-value = Why is no value chosen yet?
 why-decree-chosen = A majority ({ $quorum } acceptors) accepted it in ballot { $ballot }.
@@ -244,3 +248,6 @@ rule-r31b = In etcd, TiKV and CockroachDB, a server doesn't start an election wh
 rule-r31b-source = etcd/raft; TiKV, store/fsm/peer.rs
 rule-r31c = In etcd and raft-rs, the leader sends a follower only heartbeats while a snapshot for that follower is pending.
 rule-r31c-source = etcd/raft; raft-rs, src/raft.rs
+why-current-state = The cluster now
+why-stalled = That has to change before a node can win.
+why-question-lost-writes = Why were acknowledged writes lost?

@@ -31,7 +31,7 @@ pub enum GrowthError {
     #[error("{}", t!("add-node-needs-leader"))]
     NoLeader,
     /// The leader refused the change, for the reason given in words.
-    #[error("{}", t!("notice-no-effect", reason = .0))]
+    #[error("{}", t!("action-refused", reason = .0))]
     Refused(String),
     #[error("{}", t!("add-node-invalid-scenario"))]
     InvalidScenario,

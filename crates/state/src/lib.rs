@@ -18,3 +18,4 @@ pub mod selection;
 pub mod step_choices;
 pub mod story_pacer;
 pub mod timeline;
+pub mod timeout_tuning;

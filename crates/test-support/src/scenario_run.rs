@@ -1,5 +1,6 @@
 //! Plays a scenario and exposes its state for assertions.
 
+use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{Recording, Scheduler, headless};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
@@ -8,6 +9,7 @@ use conclave_engine::sim::cluster::term_and_role::RoleState;
 use conclave_engine::sim::{
     DisplayValue, EventKind, Members, Micros, Node, ProcessId, Simulation, Tenure, Value, Verdict,
 };
+use conclave_formats::document::parse_scenario;
 
 pub use crate::cluster::{ms, n};
 
@@ -114,4 +116,10 @@ pub fn with_setting(mut scenario: Scenario, id: &str, value: Value) -> Scenario 
 /// Each node's role, term and known leader, for comparing two runs.
 pub fn role_states(sim: &dyn Simulation) -> Vec<RoleState> {
     sim.nodes().map(Node::role_state).collect()
+}
+
+/// A player at the start of the scenario file `document`.
+pub fn open_document(document: &str) -> Player {
+    let recording = parse_scenario(document).unwrap_or_else(|problems| panic!("{document}\n{problems:?}"));
+    Player::without_timeline(recording).expect("valid scenario")
 }

@@ -8,8 +8,8 @@ use crate::t;
 use conclave_engine::sim::faults::descriptions::FieldRef;
 use conclave_engine::sim::{
     Action, DISABLED_RULES_KEY, DiskConfig, Fault, Field, FieldKind, Initiator, LinkConfig, MembershipChange,
-    MessageSelector, NetworkConfig, PauseConfig, Region, SettingScope, Settings, ShortText, Simulation, StoreConfig,
-    Target, Value, WorkloadConfig, disabled_rule_ids,
+    MessageSelector, NetworkConfig, PauseConfig, ProcessId, Reason, Region, SettingScope, Settings, ShortText,
+    Simulation, StoreConfig, Target, Value, WorkloadConfig, disabled_rule_ids,
 };
 
 /// Describes an action in one sentence: `You crashed N1.`
@@ -20,6 +20,18 @@ pub fn describe_action(words: &Words, sim: &dyn Simulation, action: &Action) -> 
         Initiator::User => t!("action-by-user", action = description),
         Initiator::Script => t!("action-by-scenario", action = description),
     }
+}
+
+/// Says why an action had no effect, and on which process if it had a `target`.
+pub fn describe_refusal(words: &Words, sim: &dyn Simulation, target: Option<ProcessId>, reason: Reason) -> String {
+    let reason = words.name("reason", reason.0);
+    with_names(
+        sim,
+        match target {
+            Some(node) => t!("action-refused-by", node, reason),
+            None => t!("action-refused", reason),
+        },
+    )
 }
 
 /// Describes a fault as a past-tense verb phrase: `crashed N1`. `target` is the affected process, if known.

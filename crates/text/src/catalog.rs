@@ -68,7 +68,7 @@ macro_rules! catalogs {
     };
 }
 catalogs! {
-    "common" "controls" "counterexamples" "diagnosis" "errors" "glossary" "grade" "header" "headline" "lab" "learn" "logs" "panels" "pseudocode" "reference" "scenarios" "share" "stage" "why"
+    "common" "controls" "counterexamples" "diagnosis" "errors" "failover" "glossary" "grade" "header" "headline" "lab" "learn" "logs" "panels" "pseudocode" "reference" "scenarios" "share" "stage" "why"
     "raft" "paxos" "zab" "bully" "zookeeper" "lease" "appointed" "ring"
     "authoring" "board" "custom" "editor" "code_course" "site_search" "compare" "steps" "warnings"
 }

@@ -1,19 +1,20 @@
 //! Describes each simulation event in one sentence, for the event log.
 
-use crate::action_text::describe_action;
+use crate::action_text::{describe_action, describe_refusal};
 use crate::client_reads::read_value;
 use crate::formatting::format_number;
 use crate::lookup::{Words, fallback_name, sentence_case};
 use crate::message_kinds::{message_kind, with_article};
 use crate::names::with_names;
 use crate::step_down::step_down_line;
+use crate::store_writes::{display_number, item_name};
 use crate::t;
 use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::network::message::{ABSENT, MessageKind};
 use conclave_engine::sim::{
-    Event, EventId, EventKind, Fault, LossReason, MessageRef, Micros, ProcessId, Response, ShortText, Simulation,
-    WorkerStage,
+    Event, EventId, EventKind, Fault, LossReason, MessageRef, Micros, ProcessId, Reason, Response, ShortText,
+    Simulation, WorkerStage,
 };
 
 /// The category of an event, used to filter the event log.
@@ -98,7 +99,7 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
         }
         EventKind::StoreApplied => (Topic::Clients, true, simple("applies")),
         EventKind::WorkloadStep { number, stage } => {
-            (Topic::Clients, true, describe_work(words, process, number, stage))
+            (Topic::Clients, true, describe_work(words, sim, process, number, stage))
         }
         EventKind::ClientRequest { is_read: true, value: 0, .. } => request("asked_read_any", 0),
         EventKind::ClientRequest { is_read: true, value, .. } => request("asked_read", value),
@@ -116,8 +117,8 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
         },
         EventKind::ActionFailed => {
             let reason = event.cause.and_then(|cause| sim.history().event(cause)?.reason);
-            let why = reason.map_or_else(|| t!("event-line-not-applicable").into(), |id| words.name("reason", id.0));
-            (Topic::Actions, false, words.sentence("event", "not_acted", |key| (key == "why").then(|| why.clone())))
+            let target = Some(process).filter(|&process| process != ProcessId::Store);
+            (Topic::Actions, false, describe_refusal(words, sim, target, reason.unwrap_or(Reason("nothing_to_do"))))
         }
     }
 }
@@ -222,10 +223,17 @@ pub fn role_title(words: &Words, role_state: &RoleState) -> String {
     words.find(&format!("title.{id}")).map_or_else(|| fallback_name(id), Into::into)
 }
 
-fn describe_work(words: &Words, process: ProcessId, number: u64, stage: WorkerStage) -> String {
+fn describe_work(words: &Words, sim: &dyn Simulation, process: ProcessId, number: u64, stage: WorkerStage) -> String {
+    let job = sim.workload().job;
+    // `number` is the latest item that the leader knew of, and it works on the next one.
+    let next = if let WorkerStage::Processing { number, .. } | WorkerStage::AwaitingAck { number, .. } = stage {
+        display_number(job, number)
+    } else {
+        number + 1
+    };
     words.sentence("works", stage_id(stage), |key| match key {
         "at" => Some(process.to_string()),
-        "number" => Some(format_number(number)),
+        "item" => Some(item_name(job, next)),
         _ => None,
     })
 }

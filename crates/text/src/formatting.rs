@@ -1,7 +1,7 @@
 //! Formats numbers, durations, percentages and lists of nodes in the current language, and joins sentences.
 
 use crate::{catalog, t};
-use conclave_engine::sim::{MILLISECOND, Micros, NodeSet, ProcessId, SECOND};
+use conclave_engine::sim::{MILLISECOND, Micros, NodeSet, ProcessId, SECOND, ServerRank};
 
 /// Formats an integer with the language's thousands separator: `1,046`.
 pub fn format_number(number: u64) -> String {
@@ -109,17 +109,19 @@ pub fn format_list(names: &[String]) -> String {
     }
 }
 
+/// Formats a server's last zxid as `(epoch,counter)`.
+pub fn format_zxid(rank: &ServerRank) -> String {
+    format!("({},{})", rank.zxid.0, rank.zxid.1)
+}
+
 /// Spells out a small count for the start of a sentence. Larger counts stay digits.
 pub fn spell_count(count: usize) -> String {
     catalog::find(&format!("number-word-{count}")).map_or_else(|| count.to_string(), |word| word.text().into())
 }
 
-/// Adds a sentence to a text, with a space between them. Either may be empty.
-pub(crate) fn append_sentence(text: &mut String, sentence: &str) {
-    if !text.is_empty() && !sentence.is_empty() {
-        text.push(' ');
-    }
-    text.push_str(sentence);
+/// Joins the sentences that aren't empty.
+pub(crate) fn join_sentences(sentences: &[String]) -> String {
+    sentences.iter().map(String::as_str).filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use crate::formatting::{format_nodes, format_number};
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::{DisplayValue, QuorumCount, VoterStatus};
+use conclave_engine::sim::{DisplayValue, Inspection, QuorumCount, VoterStatus};
 
 /// Formats a node's quorum tally: `5 of 5 nodes responding, 3 needed`.
 pub fn format_tally(words: &Words, tally: &QuorumCount) -> String {
@@ -45,4 +45,17 @@ mod tests {
             QuorumCount { kind: conclave_engine::sim::QuorumKind::Heard, voters: votes, needed: 3, binding: true };
         assert_eq!(format_tally(&Words::for_algorithm("raft"), &tally), "4 of 5 nodes responding, 3 needed");
     }
+}
+
+/// A sentence with a node's vote counts in the old and the new configuration during a membership change (joint
+/// consensus). `None` at other times.
+pub fn joint_tally(inspection: &Inspection) -> Option<String> {
+    let (tally, voters) = (inspection.quorum.as_ref()?, inspection.joint_voters()?);
+    let [(old, old_needed), (new, new_needed)] = voters.map(|voters| {
+        let needed = voters.len() / 2 + 1;
+        let granted =
+            tally.voters.iter().filter(|(voter, vote)| *vote == VoterStatus::Counted && voters.contains(*voter));
+        (granted.count().min(needed), needed)
+    });
+    Some(t!("headline-joint-votes", old, old_needed, new, new_needed))
 }

@@ -1,5 +1,6 @@
 //! Classifies writes to the store by outcome.
 
+use crate::t;
 use conclave_engine::sim::{Action, Initiator, Job, LedgerEntry, SECOND, Simulation, WriteOutcome};
 
 /// The outcome of a write as the store panel displays it.
@@ -48,6 +49,15 @@ impl WriteStatus {
 pub fn display_number(workload: Job, row_number: u64) -> u64 {
     // A database update carries the version that it read and produces the next one.
     if workload == Job::Database { row_number + 1 } else { row_number }
+}
+
+/// Such as "seat 10", for a `display_number`.
+pub fn item_name(job: Job, number: u64) -> String {
+    match job {
+        Job::None | Job::Database => t!("stage-store-seat", number),
+        Job::Scheduler => t!("stage-store-job", number),
+        Job::Partition => t!("stage-store-offset", number),
+    }
 }
 
 /// Another leader's earlier write to the same seat, job or offset as `write`, if the ledger has one.

@@ -18,11 +18,15 @@ pub fn HeadlineView(
     why_button: AnyView,
     /// Whether the glossary terms in the text offer their definitions.
     defines_terms: impl Fn() -> bool + Copy + Send + 'static,
+    /// The rows of a failover, which hide the explanation while they are shown.
+    #[prop(optional)]
+    children: Option<Children>,
 ) -> impl IntoView {
     let max_terms = move |count| move || headline.with(|_| if defines_terms() { count } else { "0" });
     let badge = move || match headline.with(|headline| headline.severity) {
         Severity::Normal => "",
         Severity::SplitBrain => t!("panel-badge-split-brain"),
+        Severity::DataLoss => t!("panel-badge-data-loss"),
         Severity::Corruption => t!("panel-badge-corruption"),
         Severity::Violation => t!("panel-badge-violation"),
     };
@@ -32,7 +36,8 @@ pub fn HeadlineView(
                 <Icon glyph=Glyph::Alarm/>
                 <span>{badge}</span>
             </p>
-            <h1 class="headline-title" data-words=max_terms("1") inner_html=move || headline.with(|headline| escape_xml(&headline.title))></h1>
+            <h1 class="headline-title" data-words=max_terms("1") inner_html=move || headline.with(|headline| escape_xml(headline.story_title()))></h1>
+            {children.map(|children| children())}
             <p class="headline-why">
                 <span data-words=max_terms("2") inner_html=move || headline.with(|headline| escape_xml(&headline.details))></span>
                 " "

@@ -5,6 +5,7 @@ pub mod code_editor;
 pub mod counterexamples;
 pub mod event_log;
 pub mod experiments;
+pub mod failover;
 pub mod faults;
 pub mod fencing;
 pub mod header;

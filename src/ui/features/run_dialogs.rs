@@ -117,8 +117,9 @@ pub fn LazyDialogs(
     shows_answers: Signal<bool>,
 ) -> impl IntoView {
     let overlays = Overlays::from_context();
-    let has_menu =
-        Signal::derive(move || matches!(overlays.menu.get(), Some(Menu::Algorithm | Menu::Cluster | Menu::More)));
+    let has_menu = Signal::derive(move || {
+        matches!(overlays.menu.get(), Some(Menu::Algorithm | Menu::Cluster | Menu::Timeout | Menu::More))
+    });
     view! {
         <div class="held">
             <LazyStageMenus session/>

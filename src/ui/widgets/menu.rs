@@ -57,7 +57,10 @@ pub fn Popup(
     menu.on_load(move |menu| {
         place(&menu, anchor);
         let find = |selector| menu.query_selector(selector).ok().flatten();
-        let item = find("[aria-current=true]").or_else(|| find(TOP_LEVEL_CONTROLS)).filter(|_| focuses_item);
+        let item = find("[aria-current=true]")
+            .or_else(|| find(TOP_LEVEL_CONTROLS))
+            .or_else(|| find("input"))
+            .filter(|_| focuses_item);
         focus(item.or(Some(menu.into())));
     });
     let on_key = move |event: KeyboardEvent| {
@@ -72,7 +75,7 @@ pub fn Popup(
                 close();
             }
             // The focus returns first, so that Tab continues from the opener.
-            "Tab" if !has("select") => close(),
+            "Tab" if !has("select,input") => close(),
             _ if is_in_field => {}
             "ArrowDown" if !has(":focus") => {
                 event.prevent_default();

@@ -29,13 +29,14 @@ pub enum Menu {
     Main,
     Algorithm,
     Cluster,
+    Timeout,
     More,
 }
 
 impl Menu {
     /// The `data-menu` attribute of the menu's button.
     pub fn id(self) -> &'static str {
-        ["tools", "main", "algorithm", "cluster", "more"][self as usize]
+        ["tools", "main", "algorithm", "cluster", "timeout", "more"][self as usize]
     }
 }
 

@@ -17,7 +17,7 @@ pub enum CoordinationState {
         version: u64,
     },
     /// A ZooKeeper server's data. `owners` has the client of each znode, lowest sequence number first.
-    Queue { zxid: u64, owners: Vec<ProcessId>, sessions: Vec<u64> },
+    Queue { zxid: u64, owners: Vec<ProcessId>, first_czxid: u64, sessions: Vec<u64> },
     /// A ZooKeeper client's session, and the sequence number of its znode.
     Session { id: Option<u64>, sequence: Option<u64> },
 }

@@ -46,6 +46,7 @@ pub(crate) struct ProcessRuntime {
     pub suspends_work: bool,
     /// When the process last started, crashed, paused or resumed.
     pub status_since: Micros,
+    pub started_at: Micros,
     /// The role at the time of the last crash or pause.
     pub role_when_stopped: Role,
     clock: LocalClock,
@@ -178,6 +179,7 @@ impl Kernel {
                 is_agent_frozen: false,
                 suspends_work: false,
                 status_since: 0,
+                started_at: 0,
                 role_when_stopped: Role::Follower,
                 clock: LocalClock::default(),
             }

@@ -56,6 +56,22 @@ pub struct Promotion {
 }
 
 impl Promotion {
+    /// A better replica than the winner, and why it wasn't promoted: `nofailover`, `unregistered` or `unreachable`.
+    pub fn passed_over(&self) -> Option<(ProcessId, &'static str)> {
+        let winner = Some(self.winner).filter(|winner| !winner.is_synchronous)?;
+        let is_unregistered = |other: &DatabaseReplica| self.unregistered.contains(other.node);
+        let is_better =
+            |other: &&DatabaseReplica| other.lag < winner.lag || is_unregistered(other) && other.rank() > winner.rank();
+        let others = self.others.iter().filter(|other| other.exclusion != Some(Exclusion::NoData));
+        let other = others.filter(is_better).min_by_key(|other| other.lag)?;
+        let reason = match other.exclusion {
+            Some(Exclusion::NoFailover) => "nofailover",
+            _ if is_unregistered(other) => "unregistered",
+            _ => "unreachable",
+        };
+        Some((other.node, reason))
+    }
+
     pub fn loses_writes(&self) -> bool {
         self.lost_bytes > 0 || self.unreplicated > 0
     }

@@ -2,6 +2,7 @@
 
 use super::dirty_flags::Changes;
 use super::event::EventId;
+use super::facts::failovers::FailoverRules;
 use super::faults::{Fault, Initiator};
 use super::history::History;
 use super::inspection::Inspection;
@@ -48,6 +49,15 @@ pub trait Simulation: std::any::Any + HasKernel {
     fn requires_majority(&self) -> bool;
     /// The algorithm's kinds of message. A message's `kind` is a position in this list.
     fn message_kinds(&self) -> &'static [MessageKind];
+    /// How the algorithm detects a lost leader and chooses the next one, by the first node's settings.
+    fn failover_rules(&self) -> FailoverRules;
+
+    /// Whether a leader's heartbeats travel on connections, which retransmit lost packets.
+    fn uses_connections(&self) -> bool;
+
+    /// Whether the algorithm is a user's script.
+    fn is_custom(&self) -> bool;
+
     /// The symbols that the stage's legend explains.
     fn legend(&self) -> Vec<LegendItem>;
     /// The IDs of the algorithm's timers.

@@ -162,12 +162,11 @@ fn leaderless_duration(recording: &Recording) -> Option<Micros> {
     const TIME_LIMIT: Micros = 10 * MINUTE;
     // A step of custom code takes far longer than a step of a built-in algorithm.
     let max_steps = if recording.scenario.algorithm.code().is_some() { 3_000 } else { 100_000 };
-    let mut sim = recording.scenario.open().ok()?;
+    let mut sim = recording.scenario.open().ok().filter(|sim| sim.elects_leader())?;
     sim.set_invariant_checks(false);
     run(sim.as_mut(), &mut Scheduler::new(recording), &recording.actions, TIME_LIMIT, |sim| {
         !sim.facts().has_had_leader() && sim.step_count() < max_steps
     });
-    // An idle simulation isn't stuck: single-decree Paxos can finish without a leader.
     let is_stuck = !sim.facts().has_had_leader() && sim.next_event_at().is_some();
     let waited = sim.now() / SECOND * SECOND;
     (is_stuck && waited > 0).then_some(waited)

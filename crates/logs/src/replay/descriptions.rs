@@ -96,7 +96,7 @@ impl ObservedRun {
         // Several leaders are a problem only if the system is not sharded.
         let severity = if leaders.len() > 1 && !self.is_sharded() { Severity::SplitBrain } else { Severity::Normal };
         let next_leader = leaders.is_empty().then(|| self.describe_next_leader(at)).flatten();
-        Headline { severity, title, details: cause.into_iter().chain(next_leader).collect::<Vec<_>>().join(" ") }
+        Headline::new(severity, title, cause.into_iter().chain(next_leader).collect::<Vec<_>>().join(" "))
     }
 
     /// Names the next leader after `at`, so that a leaderless moment isn't mistaken for the outcome.

@@ -112,7 +112,16 @@ impl ObservedRun {
         let length = window.length.max(1) as f64;
         let overhang = if window.until() < self.length { 0.0 } else { self.last_bar_overhang(length) };
         let window = layout::TimeWindow { from: window.from as f64, length: length + overhang };
-        let base = TimelineLayout { width, height: 0.0, rem, window, lanes, label_width: name_width, slim: false };
+        let base = TimelineLayout {
+            width,
+            height: 0.0,
+            rem,
+            window,
+            lanes,
+            label_width: name_width,
+            knots: Vec::new(),
+            slim: false,
+        };
         // Rows shrink once there are about ten members.
         let rows = count as f64 * (12.5 / count.max(1) as f64).clamp(0.82, 1.5) * rem;
         // A fractional height would blur the image.

@@ -1,5 +1,6 @@
-//! The fields of a run's JSON summary that list its elections, outages and overlapping leaders.
+//! The fields of a run's JSON summary that list its elections, outages, overlapping leaders and failovers.
 
+use super::failover_json::FailoverJson;
 use super::json_types::ProcessJson;
 use conclave_engine::sim::facts::{Election, Periods};
 use conclave_engine::sim::{Micros, Simulation};
@@ -12,6 +13,7 @@ pub(super) struct FactsJson {
     unavailable_us: Micros,
     outages: Vec<PeriodJson>,
     overlaps: Vec<PeriodJson>,
+    failovers: Vec<FailoverJson>,
 }
 
 impl FactsJson {
@@ -25,6 +27,7 @@ impl FactsJson {
             unavailable_us: facts.outage_periods().total_between(0, simulation.now()),
             outages: list(facts.outage_periods()),
             overlaps: list(facts.overlaps()),
+            failovers: facts.failovers().iter().map(|failover| FailoverJson::new(simulation, failover)).collect(),
         }
     }
 }

@@ -4,6 +4,7 @@ mod counterexample;
 mod event_lines;
 mod event_log;
 mod facts_json;
+mod failover_json;
 mod json_types;
 mod lab_csv;
 mod lab_json;

@@ -42,7 +42,8 @@ pub fn export_spacetime(recording: &Recording, span: TimeSpan, context: &ExportC
     let window = TimeWindow { from: span.from as f64, length: (span.to - span.from) as f64 };
     let label_width = lane_label_width(sim, &lanes, REM_PX);
     let width = STAGE_WIDTH_PX - 2.0 * MARGIN_PX;
-    let layout = TimelineLayout { width, height, rem: REM_PX, window, lanes, label_width, slim: false };
+    let layout =
+        TimelineLayout { width, height, rem: REM_PX, window, lanes, label_width, knots: Vec::new(), slim: false };
     let scene = TimelineScene {
         words: &context.words,
         sim,

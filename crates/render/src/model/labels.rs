@@ -231,7 +231,7 @@ pub fn describe_node(node: &NodeModel, remaining: Option<Micros>, layers: Layers
         _ if !layers.shows(StageLayer::Votes) => {}
         (Some(joint_tally), ..) => parts.push(joint_tally.clone()),
         (None, Some((count, needed)), _) if node.is_proposer.is_some() => {
-            parts.push(t!("stage-note-tally-short", count, needed, unit = t!("stage-unit-answers")));
+            parts.push(t!("stage-note-tally", count, needed, unit = t!("stage-unit-answers")));
         }
         (None, Some((votes, needed)), Role::Candidate) => parts.push(t!("stage-spoken-votes", count = votes, needed)),
         _ => {}

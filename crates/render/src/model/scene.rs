@@ -5,7 +5,7 @@ use super::members::{LinkModel, Membership, NodeModel};
 use super::service::{ServiceModel, service_model};
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::{Inspection, LinkConfig, ProcessId, Simulation, TimerProgress};
-use conclave_text::headline::notes;
+use conclave_text::inspector::joint_tally;
 
 /// Everything on the stage at one instant, apart from messages.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -77,7 +77,7 @@ fn node_model(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection)
         followers: partial_followers(sim, process),
         token: node.work().token().filter(|_| is_late_writer || sim.has_workload() && node.is_leader()),
         tally: inspection.quorum.as_ref().map(|tally| (super::tally::granted_votes(tally), tally.needed)),
-        joint_tally: notes::joint_tally(inspection),
+        joint_tally: joint_tally(inspection),
         membership: match Membership::from_members(sim.members(), process) {
             Membership::Learner if lists_itself_as_voter(inspection, process) => Membership::Voter,
             membership => membership,

@@ -20,7 +20,6 @@ pub struct Tally {
 
 /// One of the majorities that a node needs.
 pub(crate) struct Majority {
-    pub voters: NodeSet,
     /// At most `needed`.
     pub granted: usize,
     pub needed: usize,
@@ -33,11 +32,8 @@ impl Tally {
 
     /// The required majorities: one, or the old and the new one during joint consensus.
     pub(crate) fn majorities(&self) -> Vec<Majority> {
-        let majority = |voters: NodeSet, needed: usize| Majority {
-            voters,
-            granted: (voters & self.counted).len().min(needed),
-            needed,
-        };
+        let majority =
+            |voters: NodeSet, needed: usize| Majority { granted: (voters & self.counted).len().min(needed), needed };
         match self.joint_voters {
             Some(joint_voters) => joint_voters.map(|voters| majority(voters, voters.len() / 2 + 1)).into(),
             None => vec![majority(self.voters, self.needed.into())],

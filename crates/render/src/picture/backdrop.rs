@@ -4,12 +4,13 @@ use super::Context;
 use super::layout::TITLE_PX;
 use super::mark::Mark;
 use super::text::Font;
+use super::zab_ranking::DecidingField;
 use crate::anchor::Anchor;
 use crate::model::Rect;
 use crate::model::{Point, fmt_num};
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::ServerRank;
-use conclave_text::narrators::zab::{DecidingField, format_zxid};
+use conclave_text::format_zxid;
 use conclave_text::t;
 
 pub(super) fn backdrop(context: Context) -> Vec<Mark> {

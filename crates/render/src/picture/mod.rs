@@ -41,6 +41,7 @@ mod timing;
 mod timing_labels;
 mod touch;
 mod vote_boxes;
+mod zab_ranking;
 
 pub use crate::layers::Layers;
 pub use boxes::Boxes;

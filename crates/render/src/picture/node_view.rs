@@ -55,7 +55,7 @@ impl NodeView {
             Status::Down => Look::Down,
             _ if !context.shows(StageLayer::Roles) => Look::Plain,
             Status::Paused if is_leader => Look::PowerlessLeader,
-            _ if is_leader && is_powerless(context, place.process, node, facts) => Look::PowerlessLeader,
+            _ if is_leader && is_powerless(context, node, facts) => Look::PowerlessLeader,
             _ if is_leader => Look::Leader,
             _ if node.role_state.role == Role::Candidate && shows_candidates => Look::Candidate,
             _ => Look::Plain,

@@ -88,32 +88,26 @@ pub(super) fn is_late_writer(context: Context, node: &NodeModel) -> bool {
     node.is_late_writer && context.shows(StageLayer::Store) && context.shows(StageLayer::Roles)
 }
 
-/// Whether a leader is stale or can't reach a quorum.
-pub(super) fn is_powerless(context: Context, process: ProcessId, node: &NodeModel, facts: &NodeFacts) -> bool {
-    is_stale(context, node, facts) || reaches_quorum(context, process, facts) == Some(false)
+/// Whether a leader is stale, or can't commit or renew its leadership.
+pub(super) fn is_powerless(context: Context, node: &NodeModel, facts: &NodeFacts) -> bool {
+    is_stale(context, node, facts)
+        || facts.standing == Standing::SuspendedLeader
+        || reaches_quorum(context, facts) == Some(false)
 }
 
 /// `None` if the algorithm has no quorum, or if that could be the answer to an open question.
-fn reaches_quorum(context: Context, process: ProcessId, facts: &NodeFacts) -> Option<bool> {
-    if context.options.hides_outcome {
-        return None;
-    }
-    let state = context.state;
-    let answers = |&voter: &ProcessId| {
-        !state.is_down(voter) && state.link(process, voter).is_none_or(|link| !link.cut_a_to_b && !link.cut_b_to_a)
-    };
-    facts.tally.as_ref().map(|tally| {
-        tally.majorities().iter().all(|majority| majority.voters.nodes().filter(answers).count() >= majority.needed)
-    })
+fn reaches_quorum(context: Context, facts: &NodeFacts) -> Option<bool> {
+    facts.reaches_quorum.filter(|_| !context.options.hides_outcome)
 }
 
 fn leader_notes(context: Context, process: ProcessId, node: &NodeModel, facts: &NodeFacts) -> Vec<Note> {
     let state = context.state;
     let mut notes = Vec::new();
-    let has_quorum = reaches_quorum(context, process, facts);
+    let has_quorum = reaches_quorum(context, facts);
+    let is_replaced = facts.standing == Standing::ReplacedLeader;
     let explains = |layer| context.options.explains(layer);
     if has_quorum == Some(false) && explains(StageLayer::Votes) {
-        notes.extend((!facts.is_outranked).then(|| note(&[t!("stage-tally-no-quorum")])));
+        notes.extend((!is_replaced).then(|| note(&[t!("stage-tally-no-quorum")])));
         let cannot_commit = note(&[t!("stage-note-cannot-commit"), t!("stage-note-cannot-commit-short")]);
         notes.extend(explains(StageLayer::Log).then_some(cannot_commit));
     }
@@ -122,11 +116,11 @@ fn leader_notes(context: Context, process: ProcessId, node: &NodeModel, facts: &
     notes.extend(joint.map(joint_notes).unwrap_or_default());
     if let Some(token) = token_note(context, node).filter(|_| node.subtitle_kind != SubtitleKind::Token) {
         // A stale leader's token decides what becomes of its writes.
-        let index = if facts.is_outranked && context.is_fencing() { 0 } else { notes.len() };
+        let index = if is_replaced && context.is_fencing() { 0 } else { notes.len() };
         notes.insert(index, token);
     }
     let role_layer = if state.service.is_some() { StageLayer::Service } else { StageLayer::Votes };
-    if facts.is_outranked || has_quorum == Some(false) || !explains(role_layer) {
+    if is_replaced || has_quorum == Some(false) || !explains(role_layer) {
         return notes;
     }
     let role = match (&state.service, &node.followers) {
@@ -210,7 +204,7 @@ fn vote_note(tally: &Tally) -> Note {
     let (count, needed, unit) = (tally.granted(), tally.needed, stage_label("unit", tally.kind.id()));
     vec![
         t!("stage-note-tally", count, needed, unit),
-        t!("stage-note-tally-short", count, needed, unit),
+        t!("stage-note-tally-short", count, needed),
         format!("{count}/{needed}"),
     ]
 }
@@ -226,13 +220,18 @@ fn follower_notes(context: Context, process: ProcessId, node: &NodeModel) -> Vec
         let has_votes = context.layout.board.is_none();
         let is_running = |candidate| has_votes && state.with_role(Role::Candidate).any(|other| other == candidate);
         let is_open = |candidate| is_running(candidate) || has_votes && node.role_state.leader.is_none();
-        if let Some(vote) = node.slip.filter(|vote| vote.candidate != process && is_open(vote.candidate)) {
+        let is_current =
+            |candidate, term| state.find(candidate).is_none_or(|(other, _)| other.role_state.term <= Some(term));
+        if let Some(vote) = node.slip.filter(|vote| {
+            vote.candidate != process && is_open(vote.candidate) && is_current(vote.candidate, vote.term)
+        }) {
             let node = context.name(vote.candidate);
             notes.push(vec![t!("stage-note-voted-for", node), t!("stage-vote-for", node)]);
         }
         // A Paxos acceptor names the proposer that it promised, and what it had accepted before.
         if let Some((ballot, accepted)) = node.acceptor
             && is_running(ProcessId::Node(ballot.node))
+            && is_current(ProcessId::Node(ballot.node), ballot)
         {
             let node = context.name(ProcessId::Node(ballot.node));
             notes.push(vec![t!("stage-note-promised", node), t!("stage-vote-for", node)]);

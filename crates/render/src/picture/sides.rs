@@ -1,6 +1,7 @@
 //! Finds the sides of a network partition and names them.
 
 use super::StageOptions;
+use super::state::StageState;
 use conclave_engine::sim::{Inspection, Members, Node, NodeSet, ProcessId, Simulation};
 use conclave_text::t;
 
@@ -41,6 +42,7 @@ pub(super) fn find_sides(sim: &dyn Simulation, inspections: &[Inspection]) -> Ve
         let nodes = nodes_in(&members);
         let total = sim.topology().nodes;
         let titles = match sim.topology().servers {
+            0 if !sim.requires_majority() => vec![t!("stage-side-nodes", count = nodes.len())],
             0 => quorum_titles(config, nodes, crashed, has_majority),
             servers => service_titles(&members, servers),
         };
@@ -80,13 +82,14 @@ pub fn connected_groups(sim: &dyn Simulation) -> Vec<Vec<ProcessId>> {
 }
 
 /// The title of a side that a gesture is about to form.
-pub(super) fn future_title(side: &[ProcessId], config: Members, crashed: NodeSet, servers: u8) -> String {
-    let mut titles = if servers == 0 {
-        quorum_titles(config, nodes_in(side), crashed, false)
+pub(super) fn future_title(side: &[ProcessId], state: &StageState, crashed: NodeSet, servers: u8) -> String {
+    if servers > 0 {
+        service_titles(side, servers).swap_remove(0)
+    } else if state.needs_majority {
+        quorum_titles(state.members, nodes_in(side), crashed, false).swap_remove(0)
     } else {
-        service_titles(side, servers)
-    };
-    titles.swap_remove(0)
+        t!("stage-side-nodes", count = nodes_in(side).len())
+    }
 }
 
 fn nodes_in(group: &[ProcessId]) -> NodeSet {

@@ -7,6 +7,7 @@ use super::sides::{Side, find_sides};
 use super::sites::Site;
 use super::store_state::StoreState;
 use super::timing::CustomTiming;
+use super::zab_ranking;
 use crate::model::scene::Scene;
 use crate::model::{LinkModel, NodeModel, Tally, build_tally};
 use conclave_engine::scenarios::StageLayer;
@@ -19,7 +20,6 @@ use conclave_engine::sim::{
     Status, TimerProgress,
 };
 use conclave_text::Names;
-use conclave_text::narrators::zab;
 use std::cmp::Reverse;
 use std::sync::Arc;
 
@@ -41,8 +41,8 @@ pub(super) struct NodeFacts {
     /// The next node in a ring election.
     pub successor: Option<ProcessId>,
     pub standing: Standing,
-    /// See `Facts::is_outranked`.
-    pub is_outranked: bool,
+    /// `None` unless the node is a leader that needs a quorum.
+    pub reaches_quorum: Option<bool>,
     pub crashed_as_leader: bool,
     /// Whether the node's link to the store is cut, as (outbound, inbound).
     pub store_cut: (bool, bool),
@@ -72,6 +72,7 @@ pub struct StageState {
     pub(super) lost_writes: Vec<(u64, u64)>,
     pub(super) has_disabled_rules: bool,
     pub(super) is_ring: bool,
+    pub(super) needs_majority: bool,
     pub(super) has_terms: bool,
     pub(super) kinds: &'static [MessageKind],
     /// Empty for a cluster that is known only from its logs.
@@ -108,8 +109,9 @@ impl StageState {
             sites: Site::all(sim),
             service_quorum: sim.service_quorum(),
             store: StoreState::from_sim(sim),
-            ranking: is_ranked.then(|| zab::ranking(sim, inspections)),
+            ranking: is_ranked.then(|| zab_ranking::ranking(sim, inspections)),
             is_ring: inspections.iter().any(|inspection| inspection.ring.is_some()),
+            needs_majority: sim.requires_majority(),
             members: sim.members(),
             lost_writes: sim.clients().lost_writes().map(|(_, index, (_, value))| (index, value)).collect(),
             has_disabled_rules: sim.disabled_rules() != 0,
@@ -201,7 +203,8 @@ fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection,
             .map(|votes| build_tally(sim, process, inspection, votes)),
         successor: inspection.ring.and_then(|ring| ring.successor),
         standing: sim.node(process).standing(),
-        is_outranked: sim.facts().is_outranked(process),
+        reaches_quorum: (sim.has_node_quorums() && sim.node(process).is_leader())
+            .then(|| sim.node(process).reaches_quorum()),
         crashed_as_leader: is_down && sim.node(process).stopped_as_leader(),
         board: BoardFacts::new(sim, process, inspection),
         store_cut: (sim.network().is_cut(process, ProcessId::Store), sim.network().is_cut(ProcessId::Store, process)),

@@ -6,7 +6,7 @@ use crate::model::format_term;
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{Job, LedgerEntry, WriteOutcome};
 use conclave_text::messages::store_writes::customer_name;
-use conclave_text::{display_number, t};
+use conclave_text::{display_number, item_name, t};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tone {
@@ -40,14 +40,6 @@ fn interruption(context: Context, job: Job, last: &LedgerEntry) -> Option<Vec<St
     Some(vec![t!("stage-store-interrupted", node, item), t!("stage-store-interrupted-short", item)])
 }
 
-fn item_name(job: Job, number: u64) -> String {
-    match job {
-        Job::None | Job::Database => t!("stage-store-seat", number),
-        Job::Scheduler => t!("stage-store-job", number),
-        Job::Partition => t!("stage-store-offset", number),
-    }
-}
-
 fn routine(context: Context, job: Job, entry: &LedgerEntry) -> Vec<String> {
     let (node, number) = (context.name(entry.writer), display_number(job, entry.number));
     let write = match job {
@@ -68,12 +60,13 @@ fn rejection(context: Context, job: Job, write: &LedgerEntry) -> Vec<String> {
         _ => t!("stage-store-rejected-item", node, item = item_name(job, number)),
     };
     let (short, shortest) = (t!("stage-store-rejected-write", node), t!("stage-store-rejected").to_owned());
-    if !context.shows(StageLayer::Tokens) || write.token.is_none() || write.token >= write.newer_token {
+    if !context.shows(StageLayer::Tokens) || write.token.is_none() || write.newer_token.is_none() {
         return vec![full, short, shortest];
     }
     let (token, highest) = (format_term(write.token), format_term(write.newer_token));
-    let (reason, formula) =
-        (t!("stage-store-token-lower", token, highest), t!("stage-store-token-less", token, highest));
+    let is_equal = write.token == write.newer_token;
+    let reason = t!("stage-store-token-lower", token, highest, is_equal);
+    let formula = t!("stage-store-token-less", token, highest, is_equal);
     vec![
         format!("{full}: {reason}"),
         format!("{short}: {reason}"),

@@ -3,6 +3,7 @@
 use super::display_list::{Color, DisplayList, Paint, PathBuilder, Text};
 use super::lane_source::LaneSource;
 use super::layout::{Lane, TimelineLayout};
+use super::phases::{draw_phases, draw_row_numbers};
 use super::{lanes, markers, messages};
 use crate::anchor::Anchor;
 use conclave_engine::playback::Milestone;
@@ -87,12 +88,32 @@ pub fn draw_timeline(scene: &TimelineScene<'_>, with_playhead: bool) -> DisplayL
     draw_with(scene, with_playhead, draw_lanes_and_messages)
 }
 
-/// Draws the slim timeline, which has one track for the whole cluster.
+/// Draws the slim timeline, which has one track for the whole cluster. An uneven scale shows the latest failover.
 pub fn draw_overview(scene: &TimelineScene<'_>) -> DisplayList {
-    draw_with(scene, true, |scene, list| {
+    let mut list = draw_with(scene, false, |scene, list| {
         draw_track(scene, list);
         lanes::draw_all_lanes(scene, list).into_iter().for_each(|label| list.text(label));
-    })
+    });
+    let played = if scene.layout.knots.is_empty() { None } else { scene.index.failovers.latest(scene.sim) };
+    if let Some(played) = &played {
+        draw_phases(scene, played, &mut list);
+    }
+    if !list.shapes.is_empty() {
+        draw_playhead(scene, &mut list);
+    }
+    list
+}
+
+/// Draws the slim timeline below a story, whose rows it numbers.
+pub fn draw_numbered_overview(scene: &TimelineScene<'_>) -> DisplayList {
+    let mut list = draw_overview(scene);
+    if let Some(told) = scene.sim.facts().current_failover().filter(|_| !scene.layout.knots.is_empty())
+        && let Some(played) =
+            scene.index.failovers.latest(scene.sim).filter(|played| played.failover.began == told.began)
+    {
+        draw_row_numbers(scene, &played.failover, &mut list);
+    }
+    list
 }
 
 fn draw_with(

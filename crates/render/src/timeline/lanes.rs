@@ -113,7 +113,7 @@ fn add_node_lane(source: &dyn LaneSource, row: usize, paths: &mut LanePaths) {
     }
 }
 
-fn is_leader(span: &Span) -> bool {
+pub(super) fn is_leader(span: &Span) -> bool {
     span.state == LaneState::Leader || span.state == LaneState::Paused && span.role == Role::Leader
 }
 

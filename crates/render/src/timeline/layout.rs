@@ -98,6 +98,8 @@ pub struct TimelineLayout {
     pub window: TimeWindow,
     pub lanes: Vec<Lane>,
     pub label_width: f64,
+    /// An uneven scale for the slim timeline: increasing times, each with its position from 0 to 1. Empty for an even one.
+    pub knots: Vec<(f64, f64)>,
     /// Whether to collapse the timeline into a single track without lane labels, arrows or an axis.
     pub slim: bool,
 }
@@ -130,11 +132,14 @@ impl TimelineLayout {
     }
 
     pub fn x(&self, at: f64) -> f64 {
-        self.gutter() + (at - self.window.from) / self.window.length * (self.width - self.gutter())
+        let share = interpolate(self.knots.iter().copied(), at).unwrap_or((at - self.window.from) / self.window.length);
+        self.gutter() + share * (self.width - self.gutter())
     }
 
     pub fn time_at(&self, x: f64) -> f64 {
-        self.window.from + (x - self.gutter()) / (self.width - self.gutter()).max(1.0) * self.window.length
+        let share = (x - self.gutter()) / (self.width - self.gutter()).max(1.0);
+        interpolate(self.knots.iter().map(|&(at, share)| (share, at)), share)
+            .unwrap_or(self.window.from + share * self.window.length)
     }
 
     pub fn micros_per_px(&self) -> f64 {
@@ -166,4 +171,16 @@ impl TimelineLayout {
     pub fn time_range(&self) -> (Micros, Micros) {
         (self.window.from.max(0.0) as Micros, self.window.end().max(0.0) as Micros)
     }
+}
+
+/// The value at `x` of the line through the `points`, which stays level after the last one.
+fn interpolate(mut points: impl Iterator<Item = (f64, f64)>, x: f64) -> Option<f64> {
+    let mut left = points.next()?;
+    for right in points {
+        if x <= right.0 {
+            return Some(left.1 + (x - left.0) / (right.0 - left.0) * (right.1 - left.1));
+        }
+        left = right;
+    }
+    Some(left.1)
 }

@@ -12,11 +12,13 @@ mod lanes;
 pub mod layout;
 mod markers;
 mod messages;
+mod phases;
 
 pub use crate::anchor::Anchor;
 pub use auto_zoom::AutoZoom;
 pub(crate) use display_list::Path;
 pub use display_list::{Color, DisplayList, Paint, Shape, Text};
-pub use draw::{TimelineScene, draw_lanes_only, draw_overview, draw_timeline};
+pub use draw::{TimelineScene, draw_lanes_only, draw_numbered_overview, draw_overview, draw_timeline};
 pub use lane_source::LaneSource;
 pub use messages::shows_arrows;
+pub use phases::widen_failover;

@@ -34,6 +34,7 @@ pub fn new_layout(player: &Player, from: Micros, length: Micros) -> TimelineLayo
         window,
         label_width: lane_label_width(player.sim(), &lanes, 16.0),
         lanes,
+        knots: Vec::new(),
         slim: false,
     }
 }

@@ -5,7 +5,7 @@ use conclave_engine::sim::{Changes, Fault, ProcessId, Target};
 use conclave_formats::{ClusterGrowth, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_text::messages::run_status::run_name;
-use conclave_text::{describe_fault, t, with_names};
+use conclave_text::{describe_fault, describe_refusal, t, with_names};
 
 impl OpenRun {
     pub fn action_count(&self) -> usize {
@@ -25,15 +25,15 @@ impl OpenRun {
         let (mut applied, mut rejection) = (Vec::new(), None);
         self.rewind_announcements();
         for fault in faults {
-            let target = fault.target().and_then(|target| self.sim().resolve(target)).map(Target::Process);
-            let description = describe_fault(&words, self.sim(), &fault, target);
-            rejection = self.player.apply_action(fault).rejection;
+            let target = fault.target().and_then(|target| self.sim().resolve(target));
+            let description = describe_fault(&words, self.sim(), &fault, target.map(Target::Process));
+            rejection = self.player.apply_action(fault).rejection.map(|reason| (target, reason));
             applied.extend(rejection.is_none().then_some(description));
         }
         if applied.is_empty() {
             self.refresh(Changes::all());
-            if let Some(reason) = rejection {
-                self.show_notice(t!("notice-no-effect", reason = words.name("reason", reason.0)));
+            if let Some((target, reason)) = rejection {
+                self.show_notice(describe_refusal(&words, self.sim(), target, reason));
             }
             return false;
         }
@@ -50,7 +50,12 @@ impl OpenRun {
             self.set_playing(true);
         }
         self.refresh(Changes::all());
-        self.announce(t!("announce-user-action", action = applied.join(", ")));
+        // The first row of a failover has already named its fault.
+        if self.is_captioned
+            || self.sim().facts().latest_failover().is_none_or(|failover| failover.began.event < first_event)
+        {
+            self.announce(t!("announce-user-action", action = applied.join(", ")));
+        }
         if self.player.branch_number() != branch
             && let Some(previous) = self.player.branches().last()
         {

@@ -1,9 +1,11 @@
-//! Describes elections, new leaders and single events for screen readers.
+//! Describes failovers and single events for screen readers.
 
 use super::{OpenRun, Outcome};
 use conclave_engine::playback::{Milestone, MilestoneKind};
-use conclave_engine::sim::{MILLISECOND, Simulation};
-use conclave_text::{Words, describe_event, t, with_names};
+use conclave_engine::sim::{EventId, MILLISECOND, Simulation};
+use conclave_text::failover::{Row, RowKind, tell};
+use conclave_text::{describe_event, t, with_names};
+use std::ops::Range;
 
 impl OpenRun {
     pub fn describe_last_event(&self) -> Option<String> {
@@ -13,37 +15,50 @@ impl OpenRun {
         Some(t!("announce-event", ms = sim.now() / MILLISECOND, event = line.text))
     }
 
-    /// Announces each election and new leader once.
-    pub(super) fn announce_milestones(&mut self) {
-        let (from, until) = (self.announced_until, self.sim().event_count());
-        self.announced_until = from.max(until);
-        if until <= from || self.is_captioned {
+    /// Announces each row of a failover once, or each ballot in a run without a leader.
+    pub(super) fn announce_progress(&mut self) {
+        let unannounced = self.announced_until..self.sim().event_count();
+        self.announced_until = unannounced.start.max(unannounced.end);
+        if unannounced.is_empty() || self.is_captioned {
             return;
         }
-        let milestones = self.player.milestones();
-        let first = milestones.partition_point(|milestone| milestone.event < from);
-        for milestone in milestones[first..].iter().take_while(|milestone| milestone.event < until) {
-            if let Some(sentence) = describe_milestone(&self.words(), self.sim(), milestone) {
-                self.update.outcomes.push(Outcome::Announcement(sentence));
-            }
+        let sentences = if self.sim().elects_leader() {
+            self.describe_new_rows(unannounced.start)
+        } else {
+            self.describe_ballots(unannounced)
+        };
+        if !sentences.is_empty() {
+            self.update.outcomes.push(Outcome::Announcement(sentences.join(" ")));
         }
+    }
+
+    fn describe_new_rows(&self, since: EventId) -> Vec<String> {
+        let sim = self.sim();
+        let Some(failover) = sim.facts().latest_failover().filter(|failover| failover.last_change().event >= since)
+        else {
+            return Vec::new();
+        };
+        let is_new = |row: &&Row| row.mark.is_some_and(|mark| mark.max(failover.began).event >= since);
+        let is_told = |row: &&Row| failover.is_eventful() || row.kind == RowKind::Win;
+        tell(&self.words(), sim, failover).rows.iter().filter(is_new).filter(is_told).map(Row::in_full).collect()
+    }
+
+    fn describe_ballots(&self, events: Range<EventId>) -> Vec<String> {
+        let is_ballot =
+            |milestone: &&Milestone| milestone.kind == MilestoneKind::Election && events.contains(&milestone.event);
+        let describe = |ballot: &Milestone| {
+            t!("announce-ballot", node = ballot.process, in_term = self.words().in_term(ballot.term))
+        };
+        self.player
+            .milestones()
+            .iter()
+            .filter(is_ballot)
+            .map(|ballot| with_names(self.sim(), describe(ballot)))
+            .collect()
     }
 
     /// Lets screen readers be told again about events after the current one, because the run diverges here.
     pub(super) fn rewind_announcements(&mut self) {
         self.announced_until = self.announced_until.min(self.sim().event_count());
     }
-}
-
-fn describe_milestone(words: &Words, sim: &dyn Simulation, milestone: &Milestone) -> Option<String> {
-    // A candidate does not hold a lease or token yet.
-    let shows_term = milestone.kind == MilestoneKind::Leader || words.find("term.held").is_none();
-    let in_term = words.in_term(milestone.term.filter(|_| shows_term));
-    let sentence = match milestone.kind {
-        MilestoneKind::Leader => t!("announce-leader", node = milestone.process, in_term),
-        MilestoneKind::Election if !sim.elects_leader() => t!("announce-ballot", node = milestone.process, in_term),
-        MilestoneKind::Election => t!("announce-election", node = milestone.process, in_term),
-        _ => return None,
-    };
-    Some(with_names(sim, sentence))
 }

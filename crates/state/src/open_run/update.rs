@@ -87,7 +87,7 @@ impl OpenRun {
     pub(super) fn refresh_in_frame(&mut self, changes: Changes, tenth: u64) {
         self.update.changes.get_or_insert_default().merge(changes);
         if changes.steps > 0 || changes.role_states {
-            self.announce_milestones();
+            self.announce_progress();
         }
         let is_urgent = changes.role_states || changes.verdicts || !self.is_playing;
         let refresh = self.throttle.next_refresh(tenth, is_urgent);

@@ -5,6 +5,7 @@ use crate::open_run::OpenRun;
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
 use conclave_render::story::SPEEDS;
 use conclave_render::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
+use conclave_render::timeline::widen_failover;
 use conclave_render::timeline::{AutoZoom, TimelineScene};
 
 /// The visible range takes at least this much wall-clock time to play, so that it scrolls slowly enough to read.
@@ -29,6 +30,8 @@ pub struct Viewport {
     pub rem: f64,
     slim: bool,
     window: TimeWindow,
+    /// See `TimelineLayout::knots`.
+    knots: Vec<(f64, f64)>,
     /// Whether the window scrolls with the playhead during playback.
     pub(super) follows_playhead: bool,
     pub(super) pointers: Vec<ActivePointer>,
@@ -45,9 +48,9 @@ pub struct Viewport {
 }
 
 impl Viewport {
-    /// A slim overview of the whole run.
-    pub fn overview() -> Viewport {
-        Viewport { slim: true, ..Viewport::default() }
+    /// A slim overview of the whole run. It widens the latest failover, unless it shares its scale with another run.
+    pub fn overview(side_by_side: bool) -> Viewport {
+        Viewport { slim: true, side_by_side, ..Viewport::default() }
     }
 
     /// A zoomable timeline with one lane per node.
@@ -80,7 +83,16 @@ impl Viewport {
         }
         let (width, height) = self.size;
         let label_width = lane_label_width(run.sim(), &lanes, self.rem);
-        TimelineLayout { width, height, rem: self.rem, window: self.window, label_width, lanes, slim: self.slim }
+        TimelineLayout {
+            width,
+            height,
+            rem: self.rem,
+            window: self.window,
+            label_width,
+            lanes,
+            knots: self.knots.clone(),
+            slim: self.slim,
+        }
     }
 
     /// Calls `read` with the data needed to draw the timeline.
@@ -104,6 +116,14 @@ impl Viewport {
         let newest = run.latest_time();
         if self.slim {
             self.window = TimeWindow { from: 0.0, length: newest.max(MIN_RUN_LENGTH) as f64 };
+            // The scale must not move under the pointer.
+            if !self.side_by_side && !self.is_pressed() {
+                let played = run.player().timeline().failovers.latest(run.sim());
+                let expected = run.sim().failover_rules().timeout * 3 / 2;
+                self.knots = played
+                    .map(|played| widen_failover(&played, expected, newest, self.size.0 / self.rem))
+                    .unwrap_or_default();
+            }
             return;
         }
         let fitted_for = (if self.side_by_side { run.speed() } else { 0 }, run.generation());

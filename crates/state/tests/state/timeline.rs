@@ -74,7 +74,7 @@ fn keys_seek_in_steps_that_follow_the_zoom() {
 
 #[test]
 fn the_overview_shows_the_whole_run_and_does_not_zoom() {
-    let (mut viewport, mut run) = show(Viewport::overview());
+    let (mut viewport, mut run) = show(Viewport::overview(false));
     assert!(!viewport.press_key(&mut run, "+", false));
     assert_eq!((viewport.window().from, viewport.window().length), (0.0, END as f64));
 }

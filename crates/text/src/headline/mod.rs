@@ -1,167 +1,128 @@
-//! Summarizes the current state of a run as a title and a short explanation, using only facts that the run shows.
+//! Summarizes the current state of a run: a title, a sentence or two, and the failover that led there.
 
-mod elections;
-mod faults;
-mod leaderless;
-mod leaders;
-pub mod notes;
-mod refusals;
+mod links;
+mod notes;
 mod regions;
-mod store;
+pub mod single_decree;
+mod status;
 mod violations;
 
 pub use crate::connectivity::{is_isolated_candidate, reachable_voters};
-pub use crate::headline_text::{Headline, Severity};
-pub(crate) use leaderless::describe_next_timeout;
+pub use links::describe_cuts;
+pub use notes::{cluster_notes, describe_replication, read_note};
 pub use regions::describe_region_failures;
+pub use status::status_title;
 pub use violations::describe_violation;
 
-use crate::formatting::append_sentence;
+use crate::failover::{Account, RowKind, tell};
+use crate::formatting::join_sentences;
 use crate::lookup::Words;
-use crate::names::{Names, with_names};
-use crate::narrators::Narrator;
-use crate::t;
-use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{Inspection, ProcessId, Simulation, Status};
+use crate::names::Names;
+use crate::{store_damage, store_writes};
+use conclave_engine::sim::Simulation;
+use conclave_engine::sim::facts::failovers::Failover;
 
-/// The headline shown above a run. If several apply, the most severe one wins.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub enum Severity {
+    #[default]
+    Normal,
+    /// Several leaders can write.
+    SplitBrain,
+    /// The latest failover lost acknowledged writes.
+    DataLoss,
+    /// A leader overwrote another leader's data in the store.
+    Corruption,
+    /// An invariant was violated.
+    Violation,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Headline {
+    pub severity: Severity,
+    pub title: String,
+    /// What matters most now, for a view that has no room for the `account`.
+    pub details: String,
+    /// The failover, while it is the news. Its outcome, if it has one, can replace the title.
+    pub account: Option<Account>,
+}
+
+impl Headline {
+    pub fn new(severity: Severity, title: impl Into<String>, details: impl Into<String>) -> Headline {
+        Headline { severity, title: title.into(), details: details.into(), account: None }
+    }
+
+    /// The title to show above the rows of the account.
+    pub fn story_title(&self) -> &str {
+        self.account.as_ref().and_then(|account| account.outcome.as_deref()).unwrap_or(&self.title)
+    }
+}
+
+/// The headline shown above a run.
 pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
-    let cluster = ClusterView::new(words, sim);
-    let key_moment =
-        cluster.invariant_violation().or_else(|| cluster.corrupted_store()).or_else(|| cluster.fenced_write());
-    let is_key_moment = key_moment.is_some();
-    if !is_key_moment && let Some(mut result) = Narrator::of(words).and_then(|narrator| (narrator.leaderless)(sim)) {
-        append_sentence(&mut result.details, &with_names(sim, cluster.fault_notes()));
-        append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
-        return result;
-    }
-    let (mut result, reports_no_quorum) = key_moment.map_or_else(|| cluster.leadership(), |moment| (moment, false));
-    if !is_key_moment && let Some(mut step_down) = cluster.recent_step_down() {
-        append_sentence(&mut step_down, &result.details);
-        result.details = step_down;
-    }
-    if result.severity < Severity::Corruption
-        && let Some(mut failures) = regions::describe_failures(sim, !reports_no_quorum)
+    let violation = violations::violation_headline(words, sim);
+    if violation.is_none()
+        && let Some(headline) = single_decree::headline(sim)
     {
-        append_sentence(&mut failures, &regions::describe_write_latency(sim));
-        append_sentence(&mut failures, &result.details);
-        result.details = failures;
+        return headline;
     }
-    if !is_key_moment {
-        if let Some(rejection) = cluster.recent_rejection() {
-            result.details = format!("{rejection} {}", result.details);
-        }
-        append_sentence(&mut result.details, &cluster.fault_notes());
-    }
-    if result.severity < Severity::Corruption {
-        append_sentence(&mut result.details, &notes::cluster_notes(sim, &cluster.inspections));
-        append_sentence(&mut result.details, &notes::read_note(words, sim).unwrap_or_default());
-    }
-    append_sentence(&mut result.details, &notes::disabled_rules(words, sim));
-    if result.severity < Severity::Corruption && sim.store().stats.corrupted > 0 {
-        append_sentence(&mut result.details, &cluster.recent_damage().unwrap_or_default());
-        append_sentence(&mut result.details, t!("headline-store-still-corrupted"));
-    }
-    let lost = sim.clients().write_counts().lost;
-    if lost > 0 {
-        append_sentence(&mut result.details, &t!("headline-acknowledged-writes-lost", count = lost));
-    }
+    let headline = violation.unwrap_or_else(|| leadership_headline(words, sim));
     let names = Names::from_sim(sim);
-    Headline { title: names.apply(result.title), details: names.apply(result.details), ..result }
+    Headline { title: names.apply(headline.title), details: names.apply(headline.details), ..headline }
 }
 
-/// Says who leads, or why no node does, and which links are cut. Unlike `headline`, it leaves out the past, any damage
-/// and the list of stopped servers. Pass its text through `with_names`.
-pub fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
-    let cluster = ClusterView { lists_stopped_services: false, ..ClusterView::new(words, sim) };
-    let (mut result, _) = cluster.leadership();
-    append_sentence(&mut result.details, &cluster.network_notes());
-    result
+fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
+    let facts = sim.facts();
+    let read = read_note(words, sim);
+    let failover = facts.current_failover().filter(|_| read.is_none() || !notes::has_fresh_read(sim));
+    let mut account = failover.map(|failover| tell(words, sim, failover));
+    // An uneventful first election is told one row at a time, and leaves a cluster at rest.
+    let has_rows = failover.is_some_and(Failover::is_eventful);
+    let is_ongoing = failover.is_some_and(|failover| failover.ended.is_none());
+    let key_moment = store_headline(words, sim);
+    let has_own_title = key_moment.is_some() || facts.has_split_brain();
+    let mut headline = key_moment.unwrap_or_else(|| {
+        let note = if has_rows || is_ongoing { read } else { cluster_notes(words, sim).into_iter().next() };
+        let details = note.or_else(|| summarize(sim, account.as_ref()?)).unwrap_or_else(|| notes::describe_rest(sim));
+        let severity = match failover {
+            Some(failover) if facts.cost(failover).loses_writes() => Severity::DataLoss,
+            _ if facts.has_split_brain() => Severity::SplitBrain,
+            _ => Severity::Normal,
+        };
+        Headline::new(severity, status_title(words, sim), details)
+    });
+    if let Some(account) = account.as_mut().filter(|_| has_own_title) {
+        account.outcome = None;
+    }
+    headline.account = account.filter(|_| has_rows);
+    headline
 }
 
-/// Whether the headline is about an election among the nodes, even if an old leader has yet to step down.
-pub(crate) fn reports_election(words: &Words, sim: &dyn Simulation) -> bool {
-    let has_own_headline = || Narrator::of(words).is_some_and(|narrator| (narrator.election)(sim).is_some());
-    sim.has_node_quorums() && (has_own_headline() || ClusterView::new(words, sim).election().is_some())
+/// The headline for a write that has just corrupted the store, or that fencing has just rejected.
+fn store_headline(words: &Words, sim: &dyn Simulation) -> Option<Headline> {
+    if let Some(write) = store_writes::recent_corruption(sim) {
+        let details = join_sentences(&store_damage::describe_damage(sim, &write));
+        return Some(Headline::new(
+            Severity::Corruption,
+            store_damage::damage_title(sim.workload().job, &write),
+            details,
+        ));
+    }
+    let write = store_writes::recent_fenced_write(sim)?;
+    let details = join_sentences(&store_damage::describe_rejection(words, sim, &write));
+    Some(Headline::new(Severity::Normal, store_damage::rejection_title(sim, &write), details))
 }
 
-struct ClusterView<'a> {
-    words: &'a Words,
-    sim: &'a dyn Simulation,
-    nodes: Vec<ProcessId>,
-    inspections: Vec<Inspection>,
-    lists_stopped_services: bool,
-}
-
-impl<'a> ClusterView<'a> {
-    fn new(words: &'a Words, sim: &'a dyn Simulation) -> ClusterView<'a> {
-        let nodes: Vec<ProcessId> = sim.topology().nodes().collect();
-        let inspections = nodes.iter().map(|&node| sim.inspect(node)).collect();
-        ClusterView { words, sim, nodes, inspections, lists_stopped_services: true }
-    }
-
-    fn status(&self, process: ProcessId) -> Status {
-        self.sim.node(process).status()
-    }
-
-    fn inspection(&self, node: ProcessId) -> &Inspection {
-        &self.inspections[self.sim.topology().slot(node)]
-    }
-
-    /// The size of a majority of the voters.
-    fn quorum(&self) -> usize {
-        self.sim.members().quorum()
-    }
-
-    fn voter_count(&self) -> usize {
-        self.sim.members().voters.len()
-    }
-
-    /// The headline's word for `count` voters: "nodes" if every node votes, otherwise "voters".
-    fn voter_noun(&self, count: usize) -> &'static str {
-        if count == self.nodes.len() { t!("headline-nodes") } else { t!("headline-voters") }
-    }
-
-    fn live_nodes_with_role(&self, role: Role) -> Vec<ProcessId> {
-        let has_role =
-            |&node: &ProcessId| self.status(node) != Status::Down && self.inspection(node).role_state.role == role;
-        self.nodes.iter().copied().filter(has_role).collect()
-    }
-
-    fn is_running_voter(&self, node: ProcessId) -> bool {
-        self.status(node) == Status::Up && self.sim.members().may_vote(node)
-    }
-
-    /// With voting weights, a minority of the nodes can be enough.
-    fn reaches_quorum(&self, node: ProcessId) -> bool {
-        self.sim.members_of(node).may_vote(node) && self.sim.node(node).reaches_quorum()
-    }
-
-    fn running_voters(&self) -> usize {
-        let voters = self.sim.members().voters;
-        self.nodes.iter().filter(|&&node| self.status(node) == Status::Up && voters.contains(node)).count()
-    }
-
-    fn term(&self, node: ProcessId) -> Option<Term> {
-        self.inspection(node).role_state.term
-    }
-
-    fn in_term(&self, term: Option<Term>) -> String {
-        self.words.in_term(term)
-    }
-
-    /// The headline about who leads, and whether it says that there is no quorum.
-    fn leadership(&self) -> (Headline, bool) {
-        let mut reports_no_quorum = false;
-        let headline = self
-            .all_nodes_down()
-            .or_else(|| self.multiple_leaders())
-            .or_else(|| (Narrator::of(self.words)?.election)(self.sim))
-            .or_else(|| self.election())
-            .or_else(|| self.single_leader())
-            .or_else(|| self.no_quorum().inspect(|_| reports_no_quorum = true))
-            .or_else(|| self.conceded_election())
-            .unwrap_or_else(|| self.no_leader());
-        (headline, reports_no_quorum)
+/// The part of an account that goes with the title.
+fn summarize(sim: &dyn Simulation, account: &Account) -> Option<String> {
+    let failover = sim.facts().latest_failover()?;
+    let last = account.rows.last()?;
+    let text_of = |kind| account.row(kind).map(|row| row.text.clone());
+    match last.kind {
+        RowKind::Cost if last.is_alarming => Some(last.in_full()),
+        RowKind::Cost if sim.facts().acting_leaders().len() > 1 && !last.text.is_empty() => Some(last.text.clone()),
+        RowKind::Cost if failover.previous.is_none() => text_of(RowKind::Win),
+        RowKind::Cost => Some(format!("{} {}.", text_of(RowKind::Win)?, last.title)),
+        RowKind::Win if failover.latest_defeat().is_some() => text_of(RowKind::Setbacks),
+        _ => Some(last.text.clone()),
     }
 }

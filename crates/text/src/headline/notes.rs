@@ -1,12 +1,17 @@
-//! Notes appended to a headline: disabled rules, membership, joint consensus, snapshot installation and read results.
+//! The facts about a cluster that belong to no failover. At rest, the headline gives the first one, and Details gives all.
 
+use super::links::{describe_cuts, name};
+use super::regions::{describe_region_failures, describe_write_latency};
 use crate::client_reads::{describe_stale_read, read_value};
-use crate::formatting::{append_sentence, format_node_set, format_nodes};
+use crate::formatting::{format_list, format_node_set};
 use crate::lookup::Words;
+use crate::lookup::sentence_case;
+use crate::store_damage::{damage_title, describe_rejection};
 use crate::t;
+use conclave_engine::sim::facts::Candidacy;
 use conclave_engine::sim::{
-    DISABLED_RULES_KEY, EventKind, Inspection, Micros, NodeSet, ProcessId, Response, SECOND, Simulation, Value,
-    VoterStatus, check_linearizability, disabled_rule_ids,
+    DISABLED_RULES_KEY, EventKind, Fault, Micros, NodeSet, ProcessId, Response, SECOND, Simulation, Value,
+    WriteOutcome, check_linearizability, disabled_rule_ids,
 };
 
 /// How long the result of a read stays in the headline.
@@ -16,74 +21,134 @@ const RECENT_READ_WINDOW: Micros = SECOND;
 /// timeline still runs the check, once.
 const MAX_CHECKED_REQUESTS: u32 = 200;
 
-/// A sentence with a node's vote counts in the old and the new configuration during a membership change (joint
-/// consensus). `None` at other times.
-pub fn joint_tally(inspection: &Inspection) -> Option<String> {
-    let (tally, voters) = (inspection.quorum.as_ref()?, inspection.joint_voters()?);
-    let [(old, old_needed), (new, new_needed)] = voters.map(|voters| {
-        let needed = voters.len() / 2 + 1;
-        let granted =
-            tally.voters.iter().filter(|(voter, vote)| *vote == VoterStatus::Counted && voters.contains(*voter));
-        (granted.count().min(needed), needed)
-    });
-    Some(t!("headline-joint-votes", old, old_needed, new, new_needed))
-}
-
-/// Describes the rules that are or were disabled. Empty if none ever was.
-pub(crate) fn disabled_rules(words: &Words, sim: &dyn Simulation) -> String {
+/// Describes the rules that are or were disabled. `None` if none ever was.
+pub(super) fn disabled_rules(words: &Words, sim: &dyn Simulation) -> Option<String> {
     if sim.disabled_rules() == 0 {
-        return String::new();
+        return None;
     }
     let disabled_on = |node: ProcessId| match sim.setting(node, DISABLED_RULES_KEY) {
         Value::Count(bits) => bits,
         _ => 0,
     };
     let disabled = sim.topology().nodes().map(disabled_on).fold(0, |all, bits| all | bits);
-    match disabled_rule_ids(sim.switches(), disabled).collect::<Vec<_>>().as_slice() {
+    Some(match disabled_rule_ids(sim.switches(), disabled).collect::<Vec<_>>().as_slice() {
         [] => t!("headline-rule-was-disabled").into(),
         [rule] => {
             let effect = words.find(&format!("without.{rule}")).unwrap_or_default();
             t!("headline-rule-disabled", effect).trim_end().into()
         }
         several => t!("headline-rules-disabled", count = several.len()),
+    })
+}
+
+/// What there is to know about the cluster now, most important first, with the default names of the nodes.
+pub fn cluster_notes(words: &Words, sim: &dyn Simulation) -> Vec<String> {
+    let lost = sim.clients().write_counts().lost;
+    let notes = [
+        read_note(words, sim),
+        describe_snapshots(sim),
+        describe_challenge(words, sim),
+        describe_joint_consensus(sim),
+        describe_store(words, sim),
+        (lost > 0).then(|| t!("headline-acknowledged-writes-lost", count = lost)),
+        disabled_rules(words, sim),
+        describe_replication(sim),
+        describe_region_failures(sim),
+        describe_region_failures(sim).and_then(|_| describe_write_latency(sim)),
+        describe_cuts(sim),
+        describe_stopped(sim),
+    ];
+    notes.into_iter().flatten().chain(describe_members(sim)).collect()
+}
+
+/// The sentence for a cluster about which there is nothing else to say.
+pub(super) fn describe_rest(sim: &dyn Simulation) -> String {
+    let followers = sim.leader().map(|leader| sim.facts().followers_of(leader)).unwrap_or_default();
+    if sim.has_service() || followers.is_empty() {
+        t!("headline-healthy").into()
+    } else {
+        t!("headline-followers", nodes = format_node_set(followers), count = followers.len())
     }
 }
 
-/// The headline's sentences on cluster membership and snapshot installation. Empty if there is nothing to report.
-pub(crate) fn cluster_notes(sim: &dyn Simulation, inspections: &[Inspection]) -> String {
+/// Describes a candidate that campaigns although the cluster has a leader.
+fn describe_challenge(words: &Words, sim: &dyn Simulation) -> Option<String> {
+    let leader = sim.leader().filter(|_| sim.facts().current_failover().is_none())?;
+    let is_campaigning = |one: &&Candidacy| one.is_open && sim.node(one.node).is_up();
+    let candidacy = sim.facts().challenger().or(sim.facts().candidacies().recent().iter().rfind(is_campaigning))?;
+    let node = candidacy.node;
+    Some(match candidacy.refusals.first() {
+        _ if sim.has_node_quorums() && !sim.node(node).reaches_quorum() => {
+            t!("headline-isolated-candidate", node, in_term = words.in_term(candidacy.term))
+        }
+        Some(&(voter, reason)) => t!("headline-refused", voter, node, reason = words.name("reason", reason.0)),
+        None => t!("headline-challenged", node, leader),
+    })
+}
+
+fn describe_store(words: &Words, sim: &dyn Simulation) -> Option<String> {
+    if let Some(write) = &sim.store().last_corruption {
+        return Some(damage_title(sim.workload().job, write) + ".");
+    }
+    let mut recent = sim.store().ledger.iter().rev().take_while(|write| write.at >= sim.facts().last_fault_at());
+    let [_, rejection] = describe_rejection(words, sim, recent.find(|write| write.outcome == WriteOutcome::Rejected)?);
+    Some(rejection)
+}
+
+/// The state of synchronous replication, while a database has a primary.
+pub fn describe_replication(sim: &dyn Simulation) -> Option<String> {
+    let state = sim.replication().filter(|state| state.is_synchronous && sim.leader().is_some())?;
+    Some(match (state.awaited_standby, state.standby()) {
+        (Some(node), _) => t!("headline-commits-wait", node),
+        (None, Some(node)) => t!("headline-standby", node),
+        (None, None) => t!("headline-no-standby").into(),
+    })
+}
+
+fn describe_stopped(sim: &dyn Simulation) -> Option<String> {
+    let names: Vec<String> = sim.topology().all().filter(|&process| !sim.node(process).is_up()).map(name).collect();
+    (!names.is_empty())
+        .then(|| sentence_case(&t!("headline-not-running", names = format_list(&names), count = names.len())))
+}
+
+fn describe_joint_consensus(sim: &dyn Simulation) -> Option<String> {
+    let members = Some(sim.members()).filter(|members| !members.outgoing_voters.is_empty())?;
+    let [(old_quorum, old_nodes), (new_quorum, new_nodes)] =
+        [members.outgoing_voters, members.voters].map(|all| (all.len() / 2 + 1, format_node_set(all)));
+    Some(t!("headline-joint-consensus", old_quorum, old_nodes, new_quorum, new_nodes))
+}
+
+fn describe_snapshots(sim: &dyn Simulation) -> Option<String> {
+    let nodes = sim.nodes_where(|node| sim.inspect(node.id()).is_installing_snapshot);
+    (!nodes.is_empty()).then(|| t!("headline-installing-snapshot", nodes = format_node_set(nodes), count = nodes.len()))
+}
+
+fn describe_members(sim: &dyn Simulation) -> Vec<String> {
     let members = sim.members();
-    let mut text = String::new();
+    let mut notes = Vec::new();
     if sim.facts().acting_leaders().nodes().any(|leader| sim.members_of(leader) != members) {
-        return text;
+        return notes;
     }
-    if !members.outgoing_voters.is_empty() {
-        let [(old_quorum, old_nodes), (new_quorum, new_nodes)] =
-            [members.outgoing_voters, members.voters].map(|all| (all.len() / 2 + 1, format_node_set(all)));
-        append_sentence(&mut text, &t!("headline-joint-consensus", old_quorum, old_nodes, new_quorum, new_nodes));
+    if !members.learners.is_empty() {
+        notes.push(t!(
+            "headline-non-voting",
+            nodes = format_node_set(members.learners),
+            count = members.learners.len()
+        ));
     }
-    let learners = members.learners;
-    if !learners.is_empty() {
-        append_sentence(
-            &mut text,
-            &t!("headline-non-voting", nodes = format_node_set(learners), count = learners.len()),
-        );
+    let outsiders = NodeSet::up_to(sim.topology().nodes) - members.all_nodes();
+    if !outsiders.is_empty() {
+        notes.push(t!("headline-non-members", nodes = format_node_set(outsiders), count = outsiders.len()));
     }
-    let non_members = NodeSet::up_to(sim.topology().nodes) - members.all_nodes();
-    if !non_members.is_empty() {
-        append_sentence(
-            &mut text,
-            &t!("headline-non-members", nodes = format_node_set(non_members), count = non_members.len()),
-        );
-    }
-    let is_loading = |node: &ProcessId| inspections[sim.topology().slot(*node)].is_installing_snapshot;
-    let loading: Vec<ProcessId> = sim.topology().nodes().filter(is_loading).collect();
-    if !loading.is_empty() {
-        append_sentence(
-            &mut text,
-            &t!("headline-installing-snapshot", nodes = format_nodes(&loading), count = loading.len()),
-        );
-    }
-    text
+    notes
+}
+
+/// Whether the latest action is a read whose result is still news.
+pub(super) fn has_fresh_read(sim: &dyn Simulation) -> bool {
+    sim.history()
+        .actions
+        .last()
+        .is_some_and(|action| matches!(action.fault, Fault::Read(..)) && action.at + RECENT_READ_WINDOW >= sim.now())
 }
 
 /// Whether the run has client reads, and few enough requests for the headline to check them for staleness.

@@ -1,17 +1,12 @@
 //! Says which regions have failed, whether a quorum remains, and how long a write takes without them.
 
-use crate::formatting::{append_sentence, format_list};
+use crate::formatting::format_list;
 use crate::{format_range, t};
 use conclave_engine::lab::commit_round_trip;
 use conclave_engine::sim::{NodeSet, Simulation};
 
 /// Names the regions that are down or cut off, and says whether a quorum remains. `None` if there is no such region.
 pub fn describe_region_failures(sim: &dyn Simulation) -> Option<String> {
-    describe_failures(sim, true)
-}
-
-/// `mentions_lost_quorum` is false if the surrounding text already says that there is no quorum.
-pub(crate) fn describe_failures(sim: &dyn Simulation, mentions_lost_quorum: bool) -> Option<String> {
     if sim.labels().regions.is_empty() {
         return None;
     }
@@ -33,37 +28,39 @@ pub(crate) fn describe_failures(sim: &dyn Simulation, mentions_lost_quorum: bool
             cut_off.push(region.name.clone());
         }
     }
-    let mut text = String::new();
+    let mut sentences = Vec::new();
     if !down.is_empty() {
-        text = t!("headline-regions-down", regions = format_list(&down), count = down.len());
+        sentences.push(t!("headline-regions-down", regions = format_list(&down), count = down.len()));
     }
     if !cut_off.is_empty() {
-        let sentence = t!("headline-regions-cut-off", regions = format_list(&cut_off), count = cut_off.len());
-        append_sentence(&mut text, &sentence);
+        sentences.push(t!("headline-regions-cut-off", regions = format_list(&cut_off), count = cut_off.len()));
     }
-    if let Some(service) = sim.service_quorum().filter(|service| !text.is_empty() || !service.has_majority()) {
-        let (count, total) = (service.available, service.total);
-        append_sentence(&mut text, &t!("headline-service-majority", remains = service.has_majority(), count, total));
+    if let Some(service) = sim.service_quorum().filter(|service| !sentences.is_empty() || !service.has_majority()) {
+        sentences.push(t!(
+            "headline-service-majority",
+            remains = service.has_majority(),
+            count = service.available,
+            total = service.total
+        ));
     }
-    if text.is_empty() {
+    if sentences.is_empty() {
         return None;
     }
     if let Some(node) = centers().min_by_key(|&node| sim.members_of(node) != sim.members()) {
-        let quorum = sim.node(node).connected_nodes();
         let voters = sim.members_of(node).voters;
-        append_sentence(
-            &mut text,
-            &t!("headline-quorum-remains", count = (quorum & voters).len(), total = voters.len()),
-        );
-    } else if mentions_lost_quorum && sim.has_node_quorums() {
-        append_sentence(&mut text, t!("headline-quorum-lost"));
+        sentences.push(t!(
+            "headline-quorum-remains",
+            count = (sim.node(node).connected_nodes() & voters).len(),
+            total = voters.len()
+        ));
+    } else if sim.has_node_quorums() {
+        sentences.push(t!("headline-quorum-lost").into());
     }
-    Some(text)
+    Some(sentences.join(" "))
 }
 
-/// The network time of a commit. Empty unless a leader can reach a quorum.
-pub(crate) fn describe_write_latency(sim: &dyn Simulation) -> String {
+/// The network time of a commit. `None` unless a leader can reach a quorum.
+pub(super) fn describe_write_latency(sim: &dyn Simulation) -> Option<String> {
     let trip = sim.leader().and_then(|leader| commit_round_trip(sim, leader));
     trip.map(|trip| t!("headline-write-latency", time = format_range((trip.shortest, trip.longest))))
-        .unwrap_or_default()
 }

@@ -1,22 +1,25 @@
 //! The headline and the sentence for a violated invariant.
 
-use super::{ClusterView, Headline, Severity};
+use super::notes::disabled_rules;
+use super::{Headline, Severity};
 use crate::event_text::numbered_argument;
+use crate::formatting::join_sentences;
 use crate::{Words, t, with_names};
 use conclave_engine::sim::{InvariantStatus, ProcessId, Simulation, Verdict, Violation};
 
-impl ClusterView<'_> {
-    pub(super) fn invariant_violation(&self) -> Option<Headline> {
-        let violated =
-            self.sim.invariants().iter().find(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))?;
-        let title = match own_title(self.words, violated) {
-            Some(title) => title.into(),
-            None => t!("headline-violation", property = self.words.name("property", violated.invariant.id)),
-        };
-        let details = violation_details(self.words, self.sim, violated, violated.verdict.violation()?);
-        let details = details.unwrap_or_else(|| t!("headline-violation-no-details").into());
-        Some(Headline { severity: Severity::Violation, title, details })
-    }
+pub(super) fn violation_headline(words: &Words, sim: &dyn Simulation) -> Option<Headline> {
+    let violated = sim.invariants().iter().find(|invariant| matches!(invariant.verdict, Verdict::Violated(_)))?;
+    let title = match own_title(words, violated) {
+        Some(title) => title.into(),
+        None => t!("headline-violation", property = words.name("property", violated.invariant.id)),
+    };
+    let details = violation_details(words, sim, violated, violated.verdict.violation()?);
+    let details = details.unwrap_or_else(|| t!("headline-violation-no-details").into());
+    Some(Headline::new(
+        Severity::Violation,
+        title,
+        join_sentences(&[details, disabled_rules(words, sim).unwrap_or_default()]),
+    ))
 }
 
 /// Names a violated invariant and describes the violation. `None` if the invariant has not been violated.

@@ -1,10 +1,10 @@
 //! Names a message, with the contents that tell it from its rivals.
 
+use super::special_messages::SpecialMessage;
 use crate::event_text::format_field_value;
 use crate::lookup::{Words, sentence_case};
 use crate::message_kinds::message_kind;
 use crate::names::with_names;
-use crate::narrators::step_messages::SpecialMessage;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::{MessageKind, Purpose};

@@ -3,6 +3,7 @@
 mod message_label;
 mod outcome;
 mod reaction;
+mod special_messages;
 mod standing;
 mod story;
 

@@ -2,11 +2,11 @@
 
 use super::message_label::message_term;
 use super::reaction::Reaction;
+use super::special_messages::SpecialMessage;
 use crate::event_text::{describe_event, format_field_value, role_title};
 use crate::lookup::Words;
 use crate::message_kinds::message_kind;
 use crate::names::with_names;
-use crate::narrators::step_messages::SpecialMessage;
 use crate::t;
 use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};

@@ -5,7 +5,6 @@ use super::explainer::{Explainer, MAX_STEPS, is_timer, message_of};
 use super::state_rules::RuleTopic;
 use crate::formatting::{format_duration, spell_count};
 use crate::messages::store_writes;
-use crate::narrators::win_reason;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::{Action, Event, EventId, EventKind, Fault, LossReason, ProcessId, Response};
@@ -176,11 +175,6 @@ impl<'a> Explainer<'a> {
     /// Explains how a node became leader: the deciding event, the other votes and the cause of its candidacy.
     pub(super) fn explain_election_win(&mut self, win: &'a Event, role_state: &RoleState) {
         self.add_election_win(win);
-        if self.leadership_start(win.process).is_some_and(|current| current.id == win.id)
-            && let Some(reason) = win_reason(self.words, self.sim, win.process)
-        {
-            self.add_note_citing(RuleTopic::Ranking, reason);
-        }
         let candidacy = self.candidacy_start(win.process, win.id);
         let trigger = self.trigger_of(win);
         if let Some(trigger) = trigger.filter(|trigger| !matches!(trigger.kind, EventKind::RoleChanged(_))) {
@@ -194,32 +188,6 @@ impl<'a> Explainer<'a> {
         match candidacy {
             Some(candidacy) => self.explain_candidacy(candidacy),
             None => self.trace_causes(trigger.and_then(|trigger| trigger.cause)),
-        }
-        self.add_predecessor_failure(win);
-    }
-
-    /// Ends the explanation of a win with the crash, pause or partition that removed the previous leader. The chain of
-    /// causes misses it if a periodic check noticed the failure, as with leases and Kafka sessions.
-    fn add_predecessor_failure(&mut self, win: &Event) {
-        let tenures = self.sim.facts().tenures();
-        let own = tenures.iter().rposition(|tenure| tenure.process == win.process && tenure.from == win.at);
-        let Some(previous) = own.and_then(|own| tenures[..own].last()) else { return };
-        let last_change = self.find_last_before(win.id, |event| {
-            let ended_tenure = event.kind == EventKind::Crashed && Some(event.at) == previous.until;
-            let is_pause_change = matches!(event.kind, EventKind::Paused { .. } | EventKind::Resumed { .. });
-            event.process == previous.process && event.at >= previous.from && (ended_tenure || is_pause_change)
-        });
-        let outage = last_change.filter(|event| is_outage(event));
-        let failure = outage.map(|outage| self.causing_action(outage).unwrap_or(outage));
-        let failure = failure.or_else(|| {
-            // With a coordination service, only the link to the service keeps a leader in place.
-            let peer = if self.sim.has_service() { ProcessId::Server(1) } else { win.process };
-            let cut = self.last_partition(previous.process, peer, win.id);
-            cut.or_else(|| self.last_partition(peer, previous.process, win.id)).filter(|_| peer != previous.process)
-        });
-        if let Some(failure) = failure.filter(|failure| !self.has_event(failure.id)) {
-            self.steps.truncate(MAX_STEPS - 1);
-            self.add_event(failure.id);
         }
     }
 

@@ -9,7 +9,7 @@ use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::network::message::{ABSENT, Purpose};
 use conclave_engine::sim::{
-    Action, Event, EventId, EventKind, FencingMode, MessageRef, Micros, ProcessId, Rule, Simulation, Status, Value,
+    Action, Event, EventId, EventKind, FencingMode, MessageRef, Micros, ProcessId, Rule, Simulation, Status,
 };
 
 /// One step of an explanation. It either links to an event or describes the current state.
@@ -28,6 +28,16 @@ pub struct Explanation {
     /// The short answer: at most three sentences, in time order.
     pub summary: Vec<String>,
     /// The immediate cause first, then earlier causes.
+    pub steps: Vec<Step>,
+    /// The rows of the failover that answers the question. They take the place of the summary and the steps.
+    pub sections: Vec<Section>,
+}
+
+/// One row of a failover, with its events in time order.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Section {
+    pub label: &'static str,
+    pub text: String,
     pub steps: Vec<Step>,
 }
 
@@ -206,19 +216,6 @@ impl<'a> Explainer<'a> {
         })
     }
 
-    /// The event that began the process's current tenure as leader.
-    pub fn leadership_start(&self, process: ProcessId) -> Option<&'a Event> {
-        let mut start: Option<&'a Event> = None;
-        for event in self.sim.history().events().rev().filter(|event| event.process == process) {
-            match event.kind {
-                EventKind::RoleChanged(role_state) if role_state.role == Role::Leader => start = Some(event),
-                EventKind::RoleChanged(_) | EventKind::Started { .. } => break,
-                _ => {}
-            }
-        }
-        start
-    }
-
     /// The event that began the process's last candidacy before `end`.
     pub fn candidacy_start(&self, process: ProcessId, end: EventId) -> Option<&'a Event> {
         let mut start: Option<&'a Event> = None;
@@ -255,15 +252,6 @@ impl<'a> Explainer<'a> {
     pub fn action(&self, event: &Event) -> Option<&'a Action> {
         match event.kind {
             EventKind::Action { index } => self.sim.history().actions.get(index as usize),
-            _ => None,
-        }
-    }
-
-    /// The value of a Boolean setting on a process. `None` if the protocol has no such setting.
-    pub fn bool_setting(&self, process: ProcessId, id: &str) -> Option<bool> {
-        let field = self.sim.setting_fields().iter().find(|field| field.id == id)?;
-        match self.sim.setting(process, field.key) {
-            Value::Bool(on) => Some(on),
             _ => None,
         }
     }

@@ -2,15 +2,17 @@
 
 use super::decision::chosen_value;
 use super::explainer::{Explainer, Explanation};
+use super::failover::sections;
 use crate::event_text::describe_event;
 use crate::formatting::format_number;
-use crate::headline::reports_election;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
 use crate::{store_writes, t};
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::facts::Standing;
+use conclave_engine::sim::facts::failovers::Failover;
 use conclave_engine::sim::{
-    Event, EventId, EventKind, ProcessId, Simulation, Verdict, check_linearizability, is_store_rejection,
+    Event, EventId, EventKind, Micros, ProcessId, Simulation, Verdict, check_linearizability, is_store_rejection,
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -19,14 +21,12 @@ pub enum Question {
     Headline,
     /// Asks why the event with this ID happened. To ask about a message, use its send event.
     Event(EventId),
-    /// Asks why the cluster has no leader.
-    NoLeader,
+    /// Asks for the account of the latest failover.
+    Failover,
     /// Asks why single-decree Paxos chose its value, or has not chosen one yet.
     Decision,
     /// Asks why the data in the store that leaders write to is corrupted.
     Corruption,
-    /// Asks why several nodes act as leader at the same time.
-    MultipleLeaders,
     /// Asks why the given node is not the leader.
     NotLeader(ProcessId),
     /// Asks why the given node is, or still acts as, the leader.
@@ -45,17 +45,14 @@ pub enum Question {
 
 /// Answers a question from the run's history and current state.
 pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Explanation {
-    let question = if question == Question::Headline { headline_question(words, sim) } else { question };
+    let question = if question == Question::Headline { headline_question(sim) } else { question };
     let mut explainer = Explainer::new(words, sim);
     match question {
-        Question::Headline => {}
+        Question::Headline | Question::Failover | Question::Leader(_) => {}
         Question::Event(event) => explainer.explain_event(event),
         Question::Corruption => explainer.explain_corruption(),
         Question::Decision => explainer.explain_decision(),
-        Question::NoLeader => explainer.explain_no_leader(),
-        Question::MultipleLeaders => explainer.explain_multiple_leaders(),
         Question::NotLeader(node) => explainer.explain_not_leader(node),
-        Question::Leader(node) => explainer.explain_leader(node),
         Question::StartedElection(node) => match explainer.candidacy_start(node, EventId::MAX) {
             Some(candidacy) => explainer.explain_candidacy(candidacy),
             None => explainer.add_note(t!("why-history-no-election", node)),
@@ -71,22 +68,43 @@ pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Expla
         Question::NotCommitted(node, index) => explainer.explain_commit_status(node, index),
         Question::Invariant(index) => explainer.explain_invariant(index),
     }
-    let summary = explainer.summarize(question);
+    let summary = explainer.summarize();
+    let mut sections = find_failover(sim, question).map(|failover| sections(words, sim, failover)).unwrap_or_default();
     let (question, names) = (question_text(words, sim, question), Names::from_sim(sim));
-    for step in &mut explainer.steps {
+    for section in &mut sections {
+        section.text = names.apply(std::mem::take(&mut section.text));
+    }
+    for step in sections.iter_mut().flat_map(|section| &mut section.steps).chain(&mut explainer.steps) {
         step.text = names.apply(std::mem::take(&mut step.text));
     }
     Explanation {
         question,
         summary: summary.into_iter().map(|sentence| names.apply(sentence)).collect(),
         steps: explainer.steps,
+        sections,
     }
+}
+
+/// The failover whose account answers `question`.
+fn find_failover(sim: &dyn Simulation, question: Question) -> Option<&Failover> {
+    let facts = sim.facts();
+    let answers = |failover: &&Failover| match question {
+        Question::Failover => true,
+        Question::Leader(node) => failover.winner() == Some(node) || failover.previous == Some(node),
+        Question::Corruption => failover.previous.is_some() && facts.cost(failover).corruption.is_some(),
+        Question::Event(id) => sim.history().event(id).is_some_and(|event| {
+            let is_win = matches!(event.kind, EventKind::RoleChanged(state) if state.role == Role::Leader);
+            is_win && failover.win.as_ref().is_some_and(|win| Some(win.mark.event) == event.cause)
+        }),
+        _ => false,
+    };
+    facts.failovers().iter().map(AsRef::as_ref).rfind(answers)
 }
 
 /// Phrases a question for display.
 pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) -> String {
     let text = match question {
-        Question::Headline => return question_text(words, sim, headline_question(words, sim)),
+        Question::Headline => return question_text(words, sim, headline_question(sim)),
         Question::Event(id) => match sim.history().event(id) {
             Some(event) => event_question_text(words, sim, event),
             None => t!("why-question-generic").into(),
@@ -97,13 +115,21 @@ pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) ->
             Some((_, value)) => return t!("why-question-value-chosen", value),
             None => t!("why-question-no-value").into(),
         },
-        Question::NoLeader => t!("why-question-no-leader").into(),
-        Question::MultipleLeaders => t!("why-question-multiple-leaders").into(),
+        Question::Failover => match sim.facts().latest_failover().and_then(Failover::winner) {
+            _ if sim.facts().latest_failover().is_some_and(|it| sim.facts().cost(it).loses_writes()) => {
+                t!("why-question-lost-writes").into()
+            }
+            _ if sim.facts().has_rival_claims() => t!("why-question-multiple-leaders").into(),
+            Some(node) => t!("why-question-leader", node),
+            None => t!("why-question-no-leader", has_claim = sim.leader().is_some()),
+        },
         Question::NotLeader(node) => {
             let is_candidate = sim.node(node).role() == Role::Candidate;
             if is_candidate { t!("why-question-not-leader-yet", node) } else { t!("why-question-not-leader", node) }
         }
-        Question::Leader(node) if sim.facts().has_later_rival(node) => t!("why-question-stale-leader", node),
+        Question::Leader(node) if sim.node(node).standing() == Standing::ReplacedLeader => {
+            t!("why-question-stale-leader", node)
+        }
         Question::Leader(node) => t!("why-question-leader", node),
         Question::StartedElection(node) => t!("why-question-started-election", node),
         Question::Rejected(node) => t!("why-question-last-rejection", node),
@@ -157,34 +183,21 @@ pub fn run_question(sim: &dyn Simulation) -> Question {
     if store_writes::recent_corruption(sim).is_some() {
         return Question::Corruption;
     }
-    let leaders: Vec<ProcessId> = sim.facts().claimed_leaders().nodes().collect();
-    match leaders.as_slice() {
-        [] if !sim.elects_leader() => Question::Decision,
-        [] => Question::NoLeader,
-        [one] => Question::Leader(*one),
-        _ => Question::MultipleLeaders,
-    }
+    if sim.elects_leader() { Question::Failover } else { Question::Decision }
 }
 
-/// The question that "Why?" answers for the current headline. With one leader and no other problem, it asks about a
-/// lost write or stale read if there is one.
-fn headline_question(words: &Words, sim: &dyn Simulation) -> Question {
+/// The question behind the current headline.
+fn headline_question(sim: &dyn Simulation) -> Question {
     let general = run_question(sim);
     let clients = sim.clients();
-    let is_loss = |event: &Event| matches!(event.kind, EventKind::WriteLost { .. });
-    let lost = || sim.history().events().rfind(|event| is_loss(event)).filter(|_| clients.write_counts().lost > 0);
-    let stale =
+    let stale_read =
         || check_linearizability(clients).stale_reads.first().and_then(|stale| clients.request(stale.read)?.completed);
-    let fenced = store_writes::recent_fenced_write(sim).filter(|write| sim.history().event(write.event).is_some());
+    let is_news = |&(at, event): &(Micros, EventId)| {
+        sim.history().event(event).is_some() && sim.facts().latest_failover().is_none_or(|it| it.began.at <= at)
+    };
     match general {
-        Question::Leader(_) | Question::MultipleLeaders if let Some(write) = fenced => Question::Fenced(write.writer),
-        Question::Leader(_) if reports_election(words, sim) => {
-            Explainer::new(words, sim).front_runner().map_or(general, Question::NotLeader)
-        }
-        Question::Leader(_) => {
-            let event_id = lost().map(|event| event.id).or_else(|| stale().map(|(_, event)| event));
-            event_id.filter(|&event| sim.history().event(event).is_some()).map_or(general, Question::Event)
-        }
+        Question::Failover if let Some((_, event)) = stale_read().filter(is_news) => Question::Event(event),
+        Question::Failover if let Some(rival) = sim.facts().challenger() => Question::StartedElection(rival.node),
         _ => general,
     }
 }

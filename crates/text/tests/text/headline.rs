@@ -6,16 +6,16 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::{
-    Fault, FencingMode, Initiator, Job, MILLISECOND, ProcessId, ResumeOrder, SECOND, SettingScope, ShortText,
-    Simulation, Target, Value, VoterStatus,
+    Fault, FencingMode, Initiator, Job, MILLISECOND, ProcessId, SECOND, SettingScope, ShortText, Simulation, Target,
+    Value,
 };
 use conclave_text::Words;
-use conclave_text::headline::{Headline, Severity, headline};
+use conclave_text::headline::{Headline, Severity, cluster_notes, headline};
 
 fn raft(nodes: u8) -> Box<dyn Simulation> {
     let algorithm = Algorithm::by_id("raft").expect("Raft is built in");
     let scenario = Scenario { nodes, seed: 3, ..Scenario::new(algorithm) };
-    scenario.open().expect("valid scenario")
+    scenario.open_with_history(1).expect("valid scenario")
 }
 
 fn raft_headline(sim: &dyn Simulation) -> Headline {
@@ -51,13 +51,14 @@ fn election_headline_shows_the_vote_count() {
     }
     let actual = raft_headline(sim.as_ref());
     assert!(actual.title.ends_with(" is asking for votes"), "{}", actual.title);
-    assert!(actual.details.contains("has 1 of the 3 votes needed to lead in term 1."), "{}", actual.details);
+    assert!(actual.details.contains("has 1 of the 3 votes needed."), "{}", actual.details);
 }
 
 #[test]
 fn leader_headline_lists_the_followers() {
     let mut sim = raft(3);
     let leader = wait_for_leader(sim.as_mut());
+    sim.inject(Initiator::User, &Fault::Heal);
     let actual = raft_headline(sim.as_ref());
     assert!(actual.title.starts_with(&format!("{leader} is the leader in term ")), "{}", actual.title);
     assert!(actual.details.starts_with("The followers are "), "{}", actual.details);
@@ -71,7 +72,7 @@ fn leader_crash_is_reported_before_followers_notice() {
     sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
     let actual = raft_headline(sim.as_ref());
     assert_eq!(actual.title, format!("Leader {old} crashed"));
-    assert!(actual.details.starts_with("The other nodes haven't noticed yet."), "{}", actual.details);
+    assert!(actual.details.contains(" will start an election in "), "{}", actual.details);
 }
 
 #[test]
@@ -83,8 +84,8 @@ fn leader_without_a_quorum_is_reported() {
         sim.inject(Initiator::User, &Fault::Crash(Target::Process(other)));
     }
     let actual = raft_headline(sim.as_ref());
-    assert!(actual.title.starts_with(&format!("{leader} is the leader")), "{}", actual.title);
-    assert!(actual.details.contains("The leader reaches 2 of 5 nodes"), "{}", actual.details);
+    assert_eq!(actual.title, format!("Leader {leader} can't commit"));
+    assert!(actual.details.contains("needs 3 of 5 and reaches 2"), "{}", actual.details);
     sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
     sim.run_until(sim.now() + 2 * SECOND);
     let last = raft_headline(sim.as_ref());
@@ -92,34 +93,22 @@ fn leader_without_a_quorum_is_reported() {
 }
 
 #[test]
-fn two_leaders_headline_says_which_one_has_a_quorum() {
+fn an_old_leader_that_cannot_commit_is_no_alarm() {
     let mut sim = raft(5);
     let old = wait_for_leader(sim.as_mut());
     sim.inject(Initiator::User, &Fault::Isolate(Target::Process(old)));
     while !sim.facts().has_rival_claims() {
         sim.step();
     }
-    let new = leader(sim.as_ref()).expect("a newer leader");
+    sim.run_until(sim.now() + SECOND);
     let actual = raft_headline(sim.as_ref());
-    assert_eq!(actual.severity, Severity::SplitBrain);
+    assert_eq!(actual.severity, Severity::Normal);
     assert!(actual.title.starts_with("Two leaders: "), "{}", actual.title);
-    assert!(actual.details.starts_with(&format!("Only {new} can reach a quorum.")), "{}", actual.details);
-}
-
-/// A leader that has just resumed overlaps with its successor but has not written anything yet.
-#[test]
-fn resumed_leader_is_not_reported_as_writing_until_it_writes() {
-    let mut scenario = Scenario::new(Algorithm::by_id("raft").expect("raft"));
-    (scenario.workload.job, scenario.store.fencing) = (Job::Database, FencingMode::Off);
-    let mut sim = scenario.open().expect("valid scenario");
-    sim.run_until(3 * SECOND);
-    let old = leader(sim.as_ref()).expect("a leader");
-    sim.inject(Initiator::User, &Fault::Pause(Target::Process(old)));
-    sim.run_until(6 * SECOND);
-    sim.inject(Initiator::User, &Fault::Resume(Target::Process(old), ResumeOrder::TimersFirst));
-    let actual = raft_headline(sim.as_ref());
-    assert_eq!(actual.severity, Severity::SplitBrain, "{}", actual.title);
-    assert!(!actual.details.contains("Both are writing"), "{}", actual.details);
+    assert!(
+        actual.details.starts_with(&format!("{old} still thinks it leads, but can't commit.")),
+        "{}",
+        actual.details
+    );
 }
 
 /// An isolated node starts elections forever, but the headline should be about the majority that has a leader.
@@ -136,43 +125,23 @@ fn isolated_candidate_does_not_displace_the_leader_headline() {
     assert!(
         actual
             .details
-            .ends_with(&format!(" {isolated} has started an election in term {term} but can't reach a quorum.")),
+            .ends_with(&format!("{isolated} has started an election in term {term} but can't reach a quorum.")),
         "{}",
         actual.details
     );
     // After the heal, the candidate's higher term deposes the leader, so the election becomes the headline.
     sim.inject(Initiator::User, &Fault::Heal);
+    while sim.leader().is_some() {
+        sim.step();
+    }
+    while sim.facts().latest_failover().unwrap().leading_attempt().is_none() {
+        sim.step();
+    }
     assert!(
         raft_headline(sim.as_ref()).title.ends_with(" is asking for votes"),
         "{}",
         raft_headline(sim.as_ref()).title
     );
-}
-
-/// The two directions of a link are evaluated separately.
-#[test]
-fn inbound_and_outbound_link_failures_have_different_headlines() {
-    for (inbound_cut, title) in [(true, "N1 hears from no other voter"), (false, "No node hears from N1")] {
-        let mut sim = BuiltinScenario::by_id("raft-half-deaf-leader")
-            .expect("known built-in scenario")
-            .scenario()
-            .open()
-            .unwrap();
-        sim.run_until(900 * MILLISECOND);
-        let nodes = (2..=5).map(|number| Target::Process(ProcessId::Node(number)));
-        for other in nodes {
-            let (from, to) = if inbound_cut {
-                (other, Target::Process(ProcessId::Node(1)))
-            } else {
-                (Target::Process(ProcessId::Node(1)), other)
-            };
-            sim.inject(Initiator::User, &Fault::CutLink { from, to, both: false });
-        }
-        let actual = raft_headline(sim.as_ref());
-        assert_eq!(actual.title, title);
-        let verb = if inbound_cut { "hears from" } else { "reaches" };
-        assert!(actual.details.starts_with(&format!("The leader {verb} 1 of 5 nodes")), "{}", actual.details);
-    }
 }
 
 /// Recent corruption is the headline regardless of who leads. Later it becomes a note.
@@ -189,11 +158,11 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
     player.advance(3 * SECOND);
     assert!(damaged_at(&player).is_some_and(|at| at + SECOND < player.now()), "there was no further damage");
     let Headline { title, details, .. } = raft_headline(player.sim());
-    assert!(title.contains(" twice") || details.contains(" twice."), "the user has not acted since");
+    assert!(title.contains(" twice") || details.contains("corrupted"), "the user has not acted since");
     player.apply_action(Fault::Heal);
     let later = raft_headline(player.sim());
     assert_eq!(later.severity, Severity::Normal, "{}", later.title);
-    assert!(later.details.ends_with(" The store is still corrupted."), "{}", later.details);
+    assert!(later.details.ends_with(" twice."), "{}", later.details);
     // Old damage does not become the headline again when there are two leaders again.
     player.apply_action(Fault::ChangeSetting(SettingScope::Store, 0, Value::Choice(FencingMode::On as u8)));
     player.apply_action(Fault::Isolate(Target::Leader));
@@ -201,8 +170,7 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
         player.step();
     }
     let again = raft_headline(player.sim());
-    assert_eq!(again.severity, Severity::SplitBrain, "{}", again.title);
-    assert!(again.details.ends_with(" The store is still corrupted."), "{}", again.details);
+    assert_eq!(again.severity, Severity::Normal, "{}", again.title);
 }
 
 #[test]
@@ -217,16 +185,17 @@ fn the_rejected_sale_of_a_free_seat_is_the_headline_and_then_a_note() {
         player.step();
     }
     assert_eq!(raft_headline(player.sim()).title, "Fencing stopped the stale write");
-    assert!(details(&player).contains("was still free"), "{}", details(&player));
+    assert!(details(&player).contains("token 1 is lower than 2"), "{}", details(&player));
     while player.sim().facts().has_rival_claims() {
         player.step();
     }
     assert!(raft_headline(player.sim()).title.contains("is the leader"));
-    assert!(details(&player).starts_with("The store rejected N"), "{}", details(&player));
-    player.advance(60 * SECOND);
-    assert!(details(&player).starts_with("The store rejected one stale write."), "{}", details(&player));
+    for _ in 0..2 {
+        assert!(details(&player).ends_with("Fencing prevented any damage."), "{}", details(&player));
+        player.advance(60 * SECOND);
+    }
     player.apply_action(Fault::Heal);
-    assert!(!details(&player).contains("rejected"), "{}", details(&player));
+    assert!(!details(&player).contains("Fencing"), "{}", details(&player));
 }
 
 #[test]
@@ -238,7 +207,8 @@ fn two_minority_leaders_are_both_reported_without_a_quorum() {
         sim.step();
     }
     sim.inject(Initiator::User, &Fault::Isolate(Target::Leader));
-    assert_eq!(raft_headline(sim.as_ref()).details, "Neither can reach a quorum.");
+    let account = raft_headline(sim.as_ref()).account.unwrap();
+    assert!(account.rows[0].text.ends_with("1 of 5 voters, too few to commit."), "{account:?}");
 }
 
 #[test]
@@ -256,7 +226,7 @@ fn split_vote_is_reported_only_when_no_candidate_can_win() {
     for seed in 1..400 {
         let algorithm = Algorithm::by_id("raft").expect("Raft is built in");
         let scenario = Scenario { nodes: 4, seed, ..Scenario::new(algorithm) };
-        let mut sim = scenario.open().expect("valid scenario");
+        let mut sim = scenario.open_with_history(1).expect("valid scenario");
         while sim.now() < 2 * SECOND && leader(sim.as_ref()).is_none() {
             sim.step();
             let actual = raft_headline(sim.as_ref());
@@ -280,21 +250,21 @@ fn split_vote_is_reported_only_when_no_candidate_can_win() {
 #[test]
 fn three_leaders_are_not_described_as_both() {
     let bully = Algorithm::by_id("bully").expect("Bully is built in");
-    let mut sim = Scenario { nodes: 3, ..Scenario::new(bully) }.open().expect("valid scenario");
+    let mut sim = Scenario { nodes: 3, ..Scenario::new(bully) }.open_with_history(1).expect("valid scenario");
     for node in [1, 2, 3] {
         sim.inject(Initiator::User, &Fault::Isolate(Target::Process(ProcessId::Node(node))));
     }
     sim.run_until(10 * SECOND);
     let actual = headline(&Words::for_algorithm("bully"), sim.as_ref());
     assert!(actual.title.starts_with("Three leaders: "), "{}", actual.title);
-    assert!(actual.details.ends_with("considers itself the leader (split brain)."), "{}", actual.details);
+    assert_eq!(actual.severity, Severity::SplitBrain);
 }
 
 #[test]
 fn single_decree_paxos_reports_the_value_instead_of_a_leader() {
     let paxos = Algorithm::by_id("paxos").expect("Paxos is built in");
     let scenario = Scenario { nodes: 3, preset: "single_decree", ..Scenario::new(paxos) };
-    let mut sim = scenario.open().expect("valid scenario");
+    let mut sim = scenario.open_with_history(1).expect("valid scenario");
     let title = |sim: &dyn Simulation| headline(&Words::for_algorithm("paxos"), sim).title;
     assert_eq!(title(sim.as_ref()), "No value is chosen yet");
     let red = ShortText::new("red").expect("short text");
@@ -302,65 +272,6 @@ fn single_decree_paxos_reports_the_value_instead_of_a_leader() {
     assert_eq!(title(sim.as_ref()), "N1 asks for promises");
     sim.run_until(SECOND);
     assert_eq!(title(sim.as_ref()), "“red” is chosen");
-}
-
-fn open_sim(id: &str) -> Box<dyn Simulation> {
-    let algorithm = Algorithm::by_id(id).expect("known algorithm");
-    Scenario::new(algorithm).open().expect("valid scenario")
-}
-
-#[test]
-fn zookeeper_headline_names_the_next_client_in_the_queue() {
-    let mut sim = open_sim("zk");
-    for _ in 0..3 {
-        let old = wait_for_leader(sim.as_mut());
-        let actual = headline(&Words::for_algorithm("zookeeper"), sim.as_ref());
-        assert!(actual.details.starts_with("Next in the queue: N"), "{old}: {}", actual.details);
-        sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
-        let crashed = headline(&Words::for_algorithm("zookeeper"), sim.as_ref());
-        assert!(crashed.details.contains("if the old leader's session expires"), "{}", crashed.details);
-        while leader(sim.as_ref()).is_none_or(|new| new == old) {
-            sim.step();
-        }
-        // Check immediately, before the other clients have reread the queue.
-        let actual = headline(&Words::for_algorithm("zookeeper"), sim.as_ref());
-        assert!(actual.details.starts_with("Next in the queue: N"), "{}", actual.details);
-        assert!(!actual.details.contains(&old.to_string()), "{}", actual.details);
-    }
-}
-
-#[test]
-fn zab_election_names_the_vote_target_and_not_the_previous_epoch() {
-    let mut sim = open_sim("zab");
-    let zab_headline = |sim: &dyn Simulation| headline(&Words::for_algorithm("zab"), sim);
-    while !zab_headline(sim.as_ref()).details.contains("A quorum backs") {
-        assert!(sim.now() < 10_000_000, "no server reaches a quorum");
-        sim.step();
-    }
-    let why = zab_headline(sim.as_ref()).details;
-    assert!(why.starts_with("A quorum backs N5 and waits in case a better vote arrives."), "{why}");
-    let old = wait_for_leader(sim.as_mut());
-    sim.inject(Initiator::User, &Fault::Crash(Target::Process(old)));
-    while leader(sim.as_ref()).is_none_or(|new| new == old) {
-        let title = zab_headline(sim.as_ref()).title;
-        assert!(title != "Election in epoch 1", "epoch 1 belonged to {old}");
-        sim.step();
-    }
-}
-
-#[test]
-fn zab_headline_agrees_with_the_votes_that_the_candidate_has_counted() {
-    let at = |ms| {
-        let player = play_builtin("zab-paused-leader", ms);
-        let tally = player.sim().inspect(ProcessId::Node(4)).quorum;
-        let votes = tally.iter().flat_map(|tally| &tally.voters).filter(|(_, vote)| *vote == VoterStatus::Counted);
-        (headline(&Words::for_algorithm("zab"), player.sim()).details, votes.count())
-    };
-    let (details, votes) = at(2_150);
-    assert!(votes == 1 && details.contains("a quorum for N4, but N4 has only 1 of the 3 votes"), "{details}");
-    let backed: Vec<_> =
-        (2_000..2_600).step_by(10).map(at).filter(|(text, _)| text.contains("quorum backs N4")).collect();
-    assert!(!backed.is_empty() && backed.iter().all(|&(_, votes)| votes >= 3), "{backed:?}");
 }
 
 /// Plays a built-in scenario for `at_ms` milliseconds.
@@ -374,23 +285,19 @@ fn play_builtin(id: &str, at_ms: u64) -> Player {
 #[test]
 fn learners_and_non_members_are_listed_separately_from_followers() {
     let detail_at = |at| raft_headline(play_builtin("raft-members-join", at).sim()).details;
-    let first_win = "N1 timed out first and won as soon as it had a majority: 2 of 3 votes.";
-    assert_eq!(detail_at(1_400), format!("{first_win} N4 and N5 are not cluster members."));
-    assert_eq!(detail_at(1_900), "The followers are N2 and N3. N4 is a non-voting member. N5 is not a cluster member.");
+    assert_eq!(detail_at(1_400), "N4 and N5 are not cluster members.");
+    assert_eq!(detail_at(1_900), "N4 is a non-voting member.");
     assert_eq!(detail_at(4_500), "The followers are N2, N3, N4 and N5.");
 }
 
 #[test]
-fn joint_consensus_candidate_shows_votes_in_both_configurations() {
+fn joint_consensus_needs_both_majorities() {
     let mut player = play_builtin("raft-two-majorities", 2_100);
-    let both = " Joint consensus requires 2 of N1, N2 and N3, plus 2 of N3, N4 and N5.";
-    assert!(raft_headline(player.sim()).details.ends_with(both), "{}", raft_headline(player.sim()).details);
-    while !raft_headline(player.sim()).details.contains("2 of 2 in the new one") {
-        assert!(player.now() < 4 * SECOND);
-        player.step();
-    }
-    let why = raft_headline(player.sim()).details;
-    assert!(why.contains(" has 1 of 2 votes in the old configuration and 2 of 2 in the new one."), "{why}");
+    let both = "Joint consensus requires 2 of N1, N2 and N3, plus 2 of N3, N4 and N5.";
+    assert!(cluster_notes(&Words::for_algorithm("raft"), player.sim()).contains(&both.to_owned()));
+    player.advance(SECOND);
+    let details = raft_headline(player.sim()).details;
+    assert!(details.contains("a majority of both the old and the new voters"), "{details}");
 }
 
 #[test]
@@ -436,7 +343,7 @@ fn client_read_result_is_shown_for_one_second() {
 #[test]
 fn names_the_node_that_is_installing_a_snapshot() {
     let is_installing = |at| {
-        raft_headline(play_builtin("raft-slow-snapshot", at).sim()).details.contains(" N5 is installing a snapshot.")
+        raft_headline(play_builtin("raft-slow-snapshot", at).sim()).details.contains("N5 is installing a snapshot.")
     };
     assert_eq!((is_installing(2_900), is_installing(3_300)), (false, true));
 }

@@ -1,16 +1,17 @@
 //! Tests of headlines, explanations and the glossary.
 
-mod fault_notes;
+mod failover {
+    mod cases;
+    mod helpers;
+    mod replay;
+    mod services;
+}
 mod glossary;
-mod handover;
 mod headline;
 mod questions;
 mod routine_events;
-mod step_downs;
 mod why {
     mod helpers;
     mod leadership;
-    mod summary;
     mod violations;
-    mod win_reason;
 }

@@ -5,7 +5,14 @@
 use super::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::browser::scope::{Scope, spawn_for_app};
 use conclave_engine::scenarios::algorithm_registry::{self, Algorithm};
-use conclave_text::narrators;
+use conclave_text::headline::single_decree;
+
+macro_rules! register_text {
+    (paxos) => {
+        single_decree::register()
+    };
+    ($other:ident) => {};
+}
 
 macro_rules! protocol_chunks {
     ($first:ident $first_key:literal $first_module:ident::$first_process:ident;
@@ -13,7 +20,7 @@ macro_rules! protocol_chunks {
         $(chunk! { $id:
             fn $id() -> () {
                 algorithm_registry::register::<conclave_engine::protocols::$module::$process>(stringify!($id));
-                narrators::register(stringify!($id), narrators::$module::narrator());
+                register_text!($id);
             }
         })*
 

@@ -8,6 +8,7 @@ pub mod pickers;
 mod sections;
 mod service;
 mod setup_fields;
+mod timeout_menu;
 mod timing_status;
 
 pub use dialog::ClusterDialog;

@@ -1,6 +1,7 @@
 //! The menus of the algorithm picker and the cluster picker. Every choice starts a new run.
 
 use super::setup_fields::{ScenarioSelect, SeedControls, TimingSelect};
+use super::timeout_menu::TimeoutSliders;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::protocols::with_protocol;
 use crate::ui::features::overlays::Overlays;
@@ -35,6 +36,7 @@ pub fn SetupMenus(session: Session) -> impl IntoView {
                 <div class="menu-fields" on:change=move |_| overlays.menu.set(None)><ScenarioSelect session/></div>
             })}
         </ButtonMenu>
+        <ButtonMenu menu=Menu::Timeout label=t!("timeout-picker") class="timeout-menu"><TimeoutSliders session/></ButtonMenu>
         <ButtonMenu menu=Menu::Cluster label=t!("settings-cluster") class="setup-menu">
             <div class="node-counts" role="group" aria-label=t!("settings-nodes")>{node_counts(session)}</div>
             <p class="menu-note">{move || session.setup().with(Setup::fault_tolerance_note)}</p>

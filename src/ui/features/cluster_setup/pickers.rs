@@ -1,4 +1,4 @@
-//! The buttons above the headline that name the algorithm and the cluster, and open their menus.
+//! The buttons above the headline that open the menus for the algorithm, the cluster and the timeout.
 
 use crate::ui::session::Session;
 use crate::ui::widgets::menu_button::{Menu, MenuButton};
@@ -17,10 +17,12 @@ pub fn Pickers(session: Session) -> impl IntoView {
             count => t!("settings-region-count", count),
         })
     });
+    let has_timeout = move || session.setup().with(|setup| !setup.scenario.is_single_decree()) && !session.has_code();
     view! {
         <div class="pickers">
             <Show when=move || !session.has_code()><MenuButton menu=Menu::Algorithm label=algorithm class="picker"/></Show>
             <MenuButton menu=Menu::Cluster label=cluster class="picker"/>
+            <Show when=has_timeout><MenuButton menu=Menu::Timeout label=t!("timeout-picker") class="picker"/></Show>
         </div>
     }
 }

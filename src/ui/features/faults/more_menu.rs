@@ -16,7 +16,7 @@ use conclave_engine::sim::{ProcessId, Status};
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// More has at most twelve entries at its top level: three for the node, four for the cluster and five for the run.
+/// The top level has at most three entries for the node, four for the cluster and six for the run.
 #[component]
 pub fn MoreMenu(session: Session) -> impl IntoView {
     view! { <ButtonMenu menu=Menu::More label=t!("controls-more") class="more-menu">{more_sections(session)}</ButtonMenu> }
@@ -93,6 +93,10 @@ fn run_items(session: Session) -> Vec<AnyView> {
         None => disabled_item(t!("faults-nothing-to-undo")),
     }];
     items.extend(can_redo.then(|| item(t!("controls-redo"), None, move || session.redo())));
+    let earlier = session.runs().into_iter().filter(|run| run.branched_at.is_some());
+    let switches = earlier
+        .map(|run| item(t!("menu-back-to-run", run = run.name), None, move || session.switch_to_run(run.number)));
+    items.extend(submenu(t!("menu-saved-runs"), switches.collect()));
     items.push(diagram_item(overlays));
     let Some(search) = SearchDialogState::from_context() else {
         // On Play, the header's menu has this item.

@@ -134,7 +134,7 @@ impl ButtonAction {
 
     pub fn perform_with(self, session: Session, target: Option<ProcessId>, apply: Apply) {
         if let Some(reason) = self.unsupported_reason(&session.words()) {
-            return session.show_notice(t!("notice-no-effect", reason));
+            return session.show_notice(t!("action-refused", reason));
         }
         if self == ButtonAction::Write && !session.with_sim(|sim| sim.elects_leader()) {
             return Overlays::from_context().proposal.set(true);

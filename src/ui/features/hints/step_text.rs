@@ -6,7 +6,7 @@ use crate::ui::features::fencing::hints::store_hint;
 use crate::ui::features::fencing::loader::has_workload;
 use crate::ui::session::Session;
 use conclave_engine::sim::Target;
-use conclave_learn::suggestion::{PAUSE_ONLY_HINT, Suggestion, is_partitioned};
+use conclave_learn::suggestion::{Suggestion, is_partitioned};
 use conclave_render::picture::connected_groups;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -56,8 +56,6 @@ fn is_exploring(session: Session) -> bool {
 
 fn question(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'static str {
     let has_leader = session.leader().is_some();
-    let steps_down_in_time =
-        || session.words().find(PAUSE_ONLY_HINT).is_some() && !session.with_sim(|sim| sim.facts().has_rival_claims());
     let watch = if session.playing().get() { t!("hint-watch") } else { t!("hint-play") };
     match suggestion {
         Suggestion::Crash if has_regions(session) => t!("controls-try-region"),
@@ -66,7 +64,6 @@ fn question(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'s
         Suggestion::SplitVote => t!("controls-try-split-vote"),
         Suggestion::StartWorkload => t!("controls-try-store"),
         Suggestion::Heal if !session.with_sim(is_partitioned) => t!("controls-try-heal-links"),
-        Suggestion::Heal if has_leader && steps_down_in_time() => t!("hint-heal-no-harm"),
         Suggestion::Heal => session.words().find("hint.heal").unwrap_or(t!("controls-try-heal")),
         Suggestion::Duel => session.words().find("hint.duel").unwrap_or_default(),
         Suggestion::Restart => t!("controls-try-restart"),

@@ -4,7 +4,7 @@ use super::state_rows::state_rows;
 use crate::ui::session::Session;
 use conclave_engine::sim::{ProcessId, Simulation, Status};
 use conclave_state::selection::Selection;
-use conclave_text::headline::notes;
+use conclave_text::inspector::joint_tally;
 use conclave_text::inspector::{format_tally, format_value};
 use conclave_text::{Words, format_duration, role_title, sentence_case, t, with_names};
 use leptos::prelude::*;
@@ -75,7 +75,7 @@ fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
         let timer = inspection.timer_progress.map_or_else(String::new, |ring| {
             t!("panel-time-left", time = format_duration(ring.due_at.saturating_sub(sim.now())))
         });
-        let tally = notes::joint_tally(&inspection).or_else(|| Some(format_tally(words, inspection.quorum.as_ref()?)));
+        let tally = joint_tally(&inspection).or_else(|| Some(format_tally(words, inspection.quorum.as_ref()?)));
         let durable = state_rows(&inspection).into_iter().filter(|row| row.durable);
         let disk: Vec<_> =
             durable.map(|row| format!("{} {}", words.name("row", row.id), format_value(words, &row.value))).collect();

@@ -10,7 +10,7 @@ use crate::ui::session::Session;
 use conclave_engine::sim::{Job, MILLISECOND};
 use conclave_formats::Setup;
 use conclave_render::timeline::hit_test::{Hit, describe_hit, describe_marker, hit_marker, hit_test};
-use conclave_render::timeline::{DisplayList, TimelineScene, draw_overview, draw_timeline};
+use conclave_render::timeline::{DisplayList, TimelineScene, draw_numbered_overview, draw_overview, draw_timeline};
 use conclave_state::timeline::{RepaintThrottle, Viewport, ZOOM_IN, ZOOM_OUT};
 use conclave_text::t;
 use leptos::html;
@@ -56,12 +56,19 @@ pub fn Timeline(
 pub fn Scrubber(
     session: Session,
     #[prop(default = t!("timeline-overview"))] label: &'static str,
+    /// Keeps the scale even, so that two compared runs share it.
+    #[prop(optional)]
+    side_by_side: bool,
+    /// Whether the page shows the rows of a failover.
+    #[prop(optional)]
+    numbers_rows: bool,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
-    let contents = Contents { draw: draw_overview, hit_test: hit_marker, describe: describe_marker };
+    let draw = if numbers_rows { draw_numbered_overview } else { draw_overview };
+    let contents = Contents { draw, hit_test: hit_marker, describe: describe_marker };
     view! {
         <section class="scrubber" aria-label=label>
-            <Diagram session viewport=Viewport::overview() contents/>
+            <Diagram session viewport=Viewport::overview(side_by_side) contents/>
             {children.map(|children| children())}
         </section>
     }

@@ -7,13 +7,13 @@ use conclave_text::t;
 use conclave_text::why::Question;
 use leptos::prelude::*;
 
-/// A "Why?" button that explains how the cluster reached the state that the headline describes.
+/// The Details button, which explains how the cluster reached the state that the headline describes.
 #[component]
 pub fn WhyHeadlineButton() -> impl IntoView {
     let question = Overlays::from_context().question;
     let ask = move |_| question.set(Some(Question::Headline));
     view! {
-        <button class="linkish why-ask" data-act="WhyRun" aria-keyshortcuts="Q" on:click=ask>{t!("panel-why")}</button>
+        <button class="linkish why-ask" data-act="WhyRun" aria-keyshortcuts="Q" on:click=ask>{t!("failover-details")}</button>
     }
 }
 

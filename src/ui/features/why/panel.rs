@@ -12,7 +12,7 @@ use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::playback::SeekTarget;
 use conclave_state::selection::Selection;
-use conclave_text::why::{Explanation, Question, Step, node_questions, question_text, run_question};
+use conclave_text::why::{Explanation, Question, Section, Step, node_questions, question_text, run_question};
 use conclave_text::{RuleText, t};
 use leptos::html;
 use leptos::prelude::*;
@@ -85,22 +85,42 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
         };
         view! { <li>{body}</li> }
     };
-    let details = explanation.details();
-    let rules: Vec<_> = explanation.steps.iter().filter_map(|step| step.rule).map(rule_citation).collect();
-    let (has_details, has_rules) = (!details.is_empty(), !rules.is_empty());
+    let section = move |section: Section| {
+        let rules: Vec<_> = section.steps.iter().filter_map(|step| step.rule).map(rule_citation).collect();
+        let has_events = !section.steps.is_empty();
+        view! {
+            <h3>{section.label}</h3>
+            <p class="why-summary">{section.text}</p>
+            <details class="why-events" hidden=!has_events>
+                <summary>{t!("panel-why-expand")}</summary>
+                <ol>{section.steps.into_iter().map(step).collect_view()}</ol>
+                {rules}
+            </details>
+        }
+    };
+    let answer = if explanation.sections.is_empty() {
+        let details = explanation.details();
+        let rules: Vec<_> = explanation.steps.iter().filter_map(|step| step.rule).map(rule_citation).collect();
+        let has_details = !details.is_empty();
+        let has_rules = !rules.is_empty();
+        view! {
+            <p class="why-summary">{explanation.summary.join(" ")}</p>
+            <h3 hidden=!has_details>{t!("panel-why-events")}</h3>
+            <ol>{details.into_iter().map(step).collect_view()}</ol>
+            <h3 hidden=!has_rules>{t!("panel-why-rules")}</h3>
+            {rules}
+        }
+        .into_any()
+    } else {
+        explanation.sections.into_iter().map(section).collect_view().into_any()
+    };
     view! {
         <section class="why-panel" role="dialog" aria-labelledby="why-title" on:keydown=on_key>
             <div class="why-head">
                 <h2 id="why-title" node_ref=title tabindex="-1">{explanation.question}</h2>
                 <button class="btn icon quiet" aria-label=t!("panel-why-close") on:click=move |_| close()><Icon glyph=Glyph::Close/></button>
             </div>
-            <div class="why-chain why-answer" role="group" tabindex="0" aria-labelledby="why-title">
-                <p class="why-summary">{explanation.summary.join(" ")}</p>
-                <h3 hidden=!has_details>{t!("panel-why-events")}</h3>
-                <ol>{details.into_iter().map(step).collect_view()}</ol>
-                <h3 hidden=!has_rules>{t!("panel-why-rules")}</h3>
-                {rules}
-            </div>
+            <div class="why-chain why-answer" role="group" tabindex="0" aria-labelledby="why-title">{answer}</div>
             {footer}
         </section>
     }

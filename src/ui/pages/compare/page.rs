@@ -91,7 +91,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
         view! {
             <div class="overview-row">
                 <b>{move || pair.side_name(side)}</b>
-                <Scrubber session=pair.sides()[side] label/>
+                <Scrubber session=pair.sides()[side] label side_by_side=true/>
             </div>
         }
     };

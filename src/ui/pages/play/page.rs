@@ -14,6 +14,7 @@ use crate::ui::browser::scope::spawn;
 use crate::ui::features::cluster_setup::pickers::Pickers;
 use crate::ui::features::code_editor::{CodePanelOutput, LazyCodePanel};
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
+use crate::ui::features::failover::FailoverRows;
 use crate::ui::features::faults::fault_bar::FaultBar;
 use crate::ui::features::header::site_header::SiteHeader;
 use crate::ui::features::headline::{HeadlineView, is_alarming};
@@ -95,7 +96,9 @@ pub fn PlayPage(
                 <div class="simulation" class:alarmed=move || is_alarming(session.headline())>
                     <div class="story">
                         {region(Region::Pickers)}
-                        <HeadlineView headline=session.headline() why_button=WhyHeadlineButton().into_any() defines_terms/>
+                        <HeadlineView headline=session.headline() why_button=WhyHeadlineButton().into_any() defines_terms>
+                            {region(Region::Failover)}
+                        </HeadlineView>
                         {region(Region::Hint)}
                         <StageLegend signals/>
                     </div>
@@ -117,6 +120,7 @@ enum Region {
     Alerts,
     Editor,
     Pickers,
+    Failover,
     Hint,
     Actions,
     SidePanel,
@@ -136,7 +140,7 @@ impl Region {
             Region::SidePanel => "panel-tabs",
             Region::Timeline if panels.diagram.get_untracked() => "timeline-bar expanded",
             Region::Timeline => "timeline-bar",
-            Region::Alerts | Region::Editor | Region::Dialogs => "held",
+            Region::Alerts | Region::Editor | Region::Failover | Region::Dialogs => "held",
         };
         view! { <div class=class data-coming=""></div> }
     }
@@ -197,6 +201,7 @@ chunk! { controls:
             Region::Alerts => view! { <AlertBar/> }.into_any(),
             Region::Editor => view! { <LazyCodePanel session on_open_file output=code/> }.into_any(),
             Region::Pickers => view! { <Pickers session/> }.into_any(),
+            Region::Failover => view! { <FailoverRows session/> }.into_any(),
             Region::Hint => view! {
                 <Lazy when=shows_steps load=move || load_step_story(session)/>
                 <Hint session introduces=is_default_route has_replay=set_hint_has_replay shows_answers/>
@@ -221,7 +226,7 @@ chunk! { controls:
             Region::Timeline => view! {
                 <LazySubtitle session/>
                 <TimelineBar sessions=vec![session]>
-                    <Scrubber session/>
+                    <Scrubber session numbers_rows=true/>
                     <SlowMotionIndicator session introduces=is_default_route holds=true/>
                     <FastForwardIndicator sessions=vec![session]/>
                 </TimelineBar>

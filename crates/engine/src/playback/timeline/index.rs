@@ -1,5 +1,6 @@
 //! Builds the timeline's lanes, messages and traffic counts from the events of a run.
 
+use super::failovers::PlayedFailovers;
 use super::lanes::Lanes;
 use super::messages::{Messages, Segment};
 use super::traffic::Traffic;
@@ -19,6 +20,7 @@ pub struct TimelineIndex {
     pub lanes: Lanes,
     pub messages: Messages,
     pub traffic: Traffic,
+    pub failovers: PlayedFailovers,
     /// All scripted and user actions played so far. Kept here because the simulation's history drops later ones on a
     /// rewind.
     pub actions: Vec<Action>,
@@ -50,6 +52,7 @@ impl TimelineIndex {
             }
         }
         self.next_event = end;
+        self.failovers.update(simulation);
         if std::mem::take(&mut self.clients_changed) {
             self.clients = kernel.clients.clone();
             self.stale_reads = OnceCell::new();
@@ -68,6 +71,7 @@ impl TimelineIndex {
         self.next_event = self.next_event.min(event);
         self.clients_changed = true;
         self.lanes.truncate(event);
+        self.failovers.truncate(event);
         if let Some(since) = self.messages.truncate(event) {
             self.traffic.truncate_at(since, &self.messages);
         }

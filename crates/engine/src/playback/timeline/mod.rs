@@ -1,11 +1,13 @@
 //! Data for the timeline (a space-time diagram): process states, messages and traffic counts. The index is updated as
 //! the run plays, outlives the bounded event history, and is truncated when the run changes.
 
+mod failovers;
 mod index;
 mod lanes;
 mod messages;
 mod traffic;
 
+pub use failovers::{PlayedFailover, PlayedFailovers};
 pub use index::TimelineIndex;
 pub(crate) use index::find_flight;
 pub use lanes::{LaneState, Lanes, Span};

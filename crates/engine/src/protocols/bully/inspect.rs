@@ -3,6 +3,7 @@
 use super::disk::BullyDisk;
 use super::process::{Bully, BullyTimer, State};
 use super::settings::BullySettings;
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
@@ -72,5 +73,9 @@ impl Inspect for Bully {
             message(Shape::Command, "announcement"),
             ELECTION_TIMER,
         ]
+    }
+
+    fn failover_rules(settings: &BullySettings) -> FailoverRules {
+        super::failover::rules(settings)
     }
 }

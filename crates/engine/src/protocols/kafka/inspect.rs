@@ -5,6 +5,7 @@ use super::disk::{Disk, Entry, PartitionState};
 use super::process::{Process, Timer};
 use super::settings::KafkaSettings;
 use crate::sim::cluster::term_and_role::Term;
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -46,6 +47,10 @@ impl Inspect for Process {
             REPLY,
             (LegendSymbol::Timer, "heartbeat_timer"),
         ]
+    }
+
+    fn failover_rules(settings: &KafkaSettings) -> FailoverRules {
+        super::failover::rules(settings)
     }
 }
 

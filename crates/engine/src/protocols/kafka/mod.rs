@@ -8,6 +8,7 @@ mod broker;
 mod controller;
 mod disk;
 mod elr;
+mod failover;
 mod inspect;
 mod invariants;
 mod leader;

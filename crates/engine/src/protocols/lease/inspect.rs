@@ -4,6 +4,7 @@ use super::candidate::Candidate;
 use super::disk::{Disk, Lease};
 use super::process::{Process, Timer};
 use super::settings::LeaseSettings;
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::legend::{LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -48,6 +49,10 @@ impl Inspect for Process {
             message(Shape::Grant, "lease_granted"),
             (LegendSymbol::Timer, "poll_timer"),
         ]
+    }
+
+    fn failover_rules(settings: &LeaseSettings) -> FailoverRules {
+        super::failover::rules(settings)
     }
 }
 

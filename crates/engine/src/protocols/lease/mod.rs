@@ -7,6 +7,7 @@ mod candidate;
 mod databases;
 mod disk;
 mod eligibility;
+mod failover;
 mod inspect;
 mod invariants;
 mod member_keys;

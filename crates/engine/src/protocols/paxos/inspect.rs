@@ -8,6 +8,7 @@ use super::process::{Paxos, PaxosTimer, Phase};
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use super::{Ballot, Slot};
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
@@ -85,6 +86,10 @@ impl Inspect for Paxos {
                 vec![prepare, promise, accept, message(Shape::Reply, "accepted"), message(Shape::Reject, "nack")]
             }
         }
+    }
+
+    fn failover_rules(settings: &PaxosSettings) -> FailoverRules {
+        FailoverRules::voting(settings.leader_timeout, &["window", "slack", "lease"])
     }
 }
 

@@ -7,6 +7,7 @@ use super::server::Raft;
 use super::settings::Settings;
 use super::timer::Timer;
 use crate::sim::cluster::term_and_role::Term;
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::legend::{LegendItem, REPLY, VOTING, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -79,6 +80,13 @@ impl Inspect for Raft {
             message(Shape::Reject, "vote_refused"),
             timer,
         ]
+    }
+
+    fn failover_rules(settings: &Settings) -> FailoverRules {
+        FailoverRules::voting(
+            settings.minimum_election_timeout(),
+            &["election_timeout", "heartbeat_timeout", "leader_lease_timeout"],
+        )
     }
 }
 

@@ -3,6 +3,7 @@
 use super::disk::RingDisk;
 use super::process::{Ring, RingTimer, State};
 use super::settings::RingSettings;
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
@@ -40,5 +41,9 @@ impl Inspect for Ring {
             message(Shape::Command, "announcement"),
             ELECTION_TIMER,
         ]
+    }
+
+    fn failover_rules(settings: &RingSettings) -> FailoverRules {
+        super::failover::rules(settings)
     }
 }

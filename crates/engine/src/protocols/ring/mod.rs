@@ -6,6 +6,7 @@
 mod announcement;
 mod disk;
 mod election;
+mod failover;
 mod inspect;
 mod invariants;
 mod message;

@@ -8,6 +8,7 @@ use super::synchronization::SyncMode;
 use super::timer::Timer;
 use super::vote::{Ballot, Ballots, State, Vote, VoteField};
 use crate::sim::cluster::term_and_role::Term;
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -104,6 +105,10 @@ impl Inspect for Zab {
             message(Shape::Command, "instruction"),
             ELECTION_TIMER,
         ]
+    }
+
+    fn failover_rules(settings: &ZabSettings) -> FailoverRules {
+        super::failover::rules(settings)
     }
 }
 

@@ -9,6 +9,7 @@ use super::server::Server;
 use super::settings::RecipeSettings;
 use super::timer::Timer;
 use crate::sim::cluster::term_and_role::Term;
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -42,6 +43,10 @@ impl Inspect for Process {
             message(Shape::Command, "watch_event"),
             (LegendSymbol::Timer, "reconnect_timer"),
         ]
+    }
+
+    fn failover_rules(settings: &RecipeSettings) -> FailoverRules {
+        super::failover::rules(settings)
     }
 }
 
@@ -111,7 +116,8 @@ fn add_znodes(disk: &Disk, inspection: &mut Inspection) {
     let owners: Vec<_> = tree.znodes.values().map(|znode| ProcessId::Node(znode.client)).collect();
     inspection.add_durable_row("queue", DisplayValue::Processes(owners.clone()));
     let sessions = tree.sessions.keys().copied().collect();
-    inspection.coordination = Some(CoordinationState::Queue { zxid: tree.zxid, owners, sessions });
+    let first_czxid = tree.lowest().map_or(0, |znode| znode.czxid);
+    inspection.coordination = Some(CoordinationState::Queue { zxid: tree.zxid, owners, first_czxid, sessions });
     let lowest = tree.lowest().map(|znode| znode.sequence);
     inspection.log_start = u64::from(lowest.unwrap_or(0));
     inspection.log = tree.znodes.values().map(|znode| znode_cell(znode, lowest)).collect();

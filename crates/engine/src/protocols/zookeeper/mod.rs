@@ -10,6 +10,7 @@ mod client;
 mod data_tree;
 mod disk;
 mod ensemble_election;
+mod failover;
 mod failure_detector;
 mod inspect;
 mod invariants;

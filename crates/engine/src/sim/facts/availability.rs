@@ -139,7 +139,7 @@ impl Availability {
     }
 }
 
-fn leads_quorum(sim: &dyn Simulation, id: ProcessId) -> bool {
+pub(super) fn leads_quorum(sim: &dyn Simulation, id: ProcessId) -> bool {
     let leader = sim.node(id);
     let supports = |&node: &ProcessId| node == id || sim.node(node).role_state().follows(id, leader.term());
     leader.is_up() && sim.is_quorum(id, leader.connected_nodes().nodes().filter(supports).collect())

@@ -1,4 +1,4 @@
-//! What has happened in a run: tenures, outages, elections, step-downs, violations and the fate of each write.
+//! What has happened in a run: tenures, outages, elections, [`failovers`], violations and the fate of each write.
 //!
 //! Start from `sim.facts()`, which returns [`Facts`]. Definitions of leaders, outages and overlaps belong here.
 //! Facts rewind with the run, and outlast its bounded event history.
@@ -30,6 +30,7 @@ mod availability;
 mod candidacies;
 mod commits;
 mod elections;
+pub mod failovers;
 mod leader_changes;
 mod leaders;
 mod leadership;
@@ -50,6 +51,7 @@ pub(crate) use leadership::Leadership;
 pub use periods::{Period, Periods};
 pub(crate) use recorded::RecordedFacts;
 pub use standing::Standing;
+pub(crate) use step::Step;
 pub use step_downs::{StepDown, StepDownCause};
 pub use tenures::{IssuedToken, Tenure};
 pub use writes::{Fate, UncommittedEntry, Write, Writes};

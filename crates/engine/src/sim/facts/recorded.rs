@@ -1,6 +1,7 @@
 //! The facts that a run with a history records after each step. They never affect the run.
 
 use super::availability::Availability;
+use super::failovers::{FailoverTracker, harmful_write};
 use super::step::Step;
 use super::{Candidacies, Commits, Elections, Facts, StepDown};
 use crate::sim::cluster::term_and_role::{Role, RoleState};
@@ -56,6 +57,8 @@ impl<'a> Facts<'a> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecordedFacts {
     pub(in crate::sim) availability: Availability,
+    /// Boxed, so that moving the facts for an update stays cheap. `None` until the first update.
+    pub(in crate::sim) failovers: Option<Box<FailoverTracker>>,
     elections: Elections,
     candidacies: Candidacies,
     candidate_transitions: u64,
@@ -77,12 +80,16 @@ impl RecordedFacts {
             || self.step.is_action()
             || self.step.acknowledged.is_some()
             || self.elections.is_active(kernel)
+            || self.step.has_failover_note()
+            || harmful_write(kernel).is_some()
+            || self.failovers.as_ref().is_some_and(|failovers| failovers.is_open())
             || self.step.has_election_traffic(kinds)
     }
 
     /// Accounts for the step or action that `sim` has just finished.
     pub(in crate::sim) fn update(&mut self, sim: &dyn Simulation) {
         let kernel = sim.kernel();
+        self.failovers.get_or_insert_default().begin_step(sim, &self.step);
         self.candidacies.record_delivery(sim, &self.step);
         if kernel.changes.role_states || self.step.is_action() || self.step.asks_for_votes(sim) {
             self.update_roles(sim);
@@ -92,6 +99,8 @@ impl RecordedFacts {
             self.availability.record_acknowledgment(sim, request);
         }
         self.elections.update(sim, &self.step, &mut self.candidacies, &self.availability.outages);
+        let is_outage = self.availability.outages.is_ongoing();
+        self.failovers.get_or_insert_default().update(sim, &self.step, &self.candidacies, is_outage);
         if kernel.changes.verdicts {
             self.record_violations(sim);
         }
@@ -111,13 +120,16 @@ impl RecordedFacts {
         for (slot, node) in kernel.topology.nodes().enumerate() {
             let after = kernel.role_states[slot];
             let before = std::mem::replace(&mut self.roles[slot], after);
+            let earlier_step_downs = self.step_downs.len();
             if before.role == Role::Leader && after.role != Role::Leader && kernel.statuses[slot] != Status::Down {
-                self.step_downs.push(StepDown::new(sim, &self.step, node, before.term, &self.candidacies));
+                self.step_downs.push(StepDown::new(sim, &self.step, node, before.term));
                 self.commits.remember(sim.inspect(node).replica.as_ref());
             }
             self.candidate_transitions += u64::from(before != after && after.role == Role::Candidate);
             if before != after || self.step.process == Some(node) {
                 self.candidacies.record_role(sim, &self.step, node, before, after);
+                let step_down = self.step_downs.get(earlier_step_downs).map(|one| one.cause);
+                self.failovers.get_or_insert_default().record_role(sim, &self.step, node, before, step_down);
             }
         }
     }

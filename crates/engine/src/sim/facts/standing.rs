@@ -1,6 +1,7 @@
 //! Each node's actual position in the cluster, as opposed to the role that it believes it has.
 
 use super::Facts;
+use super::availability::leads_quorum;
 use crate::sim::cluster::term_and_role::Role;
 use crate::sim::{Node, NodeSet, ProcessId};
 
@@ -80,12 +81,28 @@ impl Facts<'_> {
         })
     }
 
-    /// Whether another node became leader during the open tenure of `node`, in any term. Without terms, that stops
-    /// counting once the other tenure ends.
-    pub fn has_later_rival(self, node: ProcessId) -> bool {
-        let mut later = self.tenures().iter().rev().take_while(|tenure| tenure.process != node);
-        self.open_tenures().any(|tenure| tenure.process == node)
-            && later.any(|tenure| tenure.term.is_some() || tenure.until.is_none())
+    /// Whether `node` acts as leader, and nothing stops its writes: neither a quorum, nor its replicas, nor fencing.
+    pub fn can_write(self, node: ProcessId) -> bool {
+        let sim = self.sim;
+        if !self.acting_leaders().contains(node) || !sim.node(node).is_working() {
+            return false;
+        }
+        let writes_to_store =
+            sim.has_workload() && !sim.is_store_fenced() && !sim.network().is_cut(node, ProcessId::Store);
+        let commits = if sim.has_node_quorums() {
+            leads_quorum(sim, node)
+        } else {
+            let has_own_data = !sim.has_workload() || sim.replication().is_some();
+            sim.node(node).standing() != Standing::ReplacedLeader
+                || has_own_data && sim.failover_rules().commits_alone
+                || !sim.has_service()
+        };
+        writes_to_store || commits
+    }
+
+    /// Whether several leaders [can write](Self::can_write). An old leader that can't is harmless.
+    pub fn has_split_brain(self) -> bool {
+        self.has_rival_claims() && self.acting_leaders().nodes().filter(|&node| self.can_write(node)).count() > 1
     }
 
     /// Of several nodes that consider themselves leader, the one that has done so the longest.

@@ -2,11 +2,12 @@
 
 use crate::sim::network::message::{MessageKind, Purpose, Shape};
 use crate::sim::{
-    EventKind, Fault, Flight, MembershipChange, NodeSet, Note, ProcessId, Reason, RequestId, Response, Simulation,
+    EventKind, Fault, Flight, MembershipChange, Micros, NodeSet, Note, ProcessId, Reason, RequestId, Response,
+    Simulation,
 };
 
 #[derive(Clone, Debug, Default)]
-pub(in crate::sim) struct Step {
+pub(crate) struct Step {
     pub process: Option<ProcessId>,
     /// The step's first event.
     pub trigger: Option<EventKind>,
@@ -18,6 +19,12 @@ pub(in crate::sim) struct Step {
     /// The kind, sender and receiver of each message sent.
     pub sent: Vec<(u8, ProcessId, ProcessId)>,
     pub started: NodeSet,
+    /// When the timer that fired had been set.
+    pub timer_set_at: Micros,
+    /// Whether the action couldn't be applied.
+    pub has_failed: bool,
+    /// The acknowledged writes that were lost, less those that came back.
+    pub lost_writes: i64,
     /// The newest of the writes that were acknowledged.
     pub acknowledged: Option<RequestId>,
 }
@@ -28,10 +35,15 @@ impl Step {
         if starts_step {
             (self.process, self.trigger, self.started) = (Some(process), Some(*kind), NodeSet::default());
             (self.delivery, self.reason, self.acknowledged) = (None, None, None);
+            self.has_failed = false;
+            self.lost_writes = 0;
             self.notes.clear();
             self.sent.clear();
         }
         match *kind {
+            EventKind::ActionFailed => self.has_failed = true,
+            EventKind::WriteLost { .. } => self.lost_writes += 1,
+            EventKind::WriteRecovered { .. } => self.lost_writes -= 1,
             EventKind::Note(note) => self.notes.push(note),
             EventKind::Sent { message, .. } => self.sent.push((message.kind, message.from, message.to)),
             EventKind::Started { .. } if process.is_node() => self.started = self.started | process.into(),
@@ -67,6 +79,35 @@ impl Step {
         let counts = |kind: u8| kinds.get(usize::from(kind)).is_some_and(|kind| kind.purposes.iter().any(is_electoral));
         self.delivery.as_ref().is_some_and(|flight| flight.shape == Shape::Grant || counts(flight.message.kind))
             || self.sent.iter().any(|&(kind, ..)| counts(kind))
+    }
+
+    /// Whether the process reported anything but a commit.
+    #[inline]
+    pub fn has_failover_note(&self) -> bool {
+        !self.notes.iter().all(|note| {
+            matches!(note, Note::Committed { .. } | Note::Chosen { .. } | Note::TransactionCommitted { .. })
+        })
+    }
+
+    pub fn is_timer(&self, sim: &dyn Simulation, id: &str) -> bool {
+        self.timer().is_some_and(|timer| sim.timer_names().get(usize::from(timer)) == Some(&id))
+    }
+
+    /// Whether a random pause began or ended.
+    pub fn is_random_pause(&self) -> bool {
+        matches!(self.trigger, Some(EventKind::Paused { .. } | EventKind::Resumed { .. }))
+    }
+
+    /// Whether the step only exchanged heartbeats.
+    pub fn is_routine(&self, sim: &dyn Simulation) -> bool {
+        let is_heartbeat = |kind| has_purpose(sim, kind, Purpose::Heartbeat);
+        let is_regular =
+            self.timer().is_some() || self.delivery.is_some_and(|flight| is_heartbeat(flight.message.kind));
+        is_regular && self.notes.is_empty() && self.sent.iter().all(|&(kind, ..)| is_heartbeat(kind))
+    }
+
+    pub fn has_election_delivery(&self, sim: &dyn Simulation) -> bool {
+        self.delivery.is_some_and(|flight| has_purpose(sim, flight.message.kind, Purpose::Election))
     }
 
     pub fn asks_for_votes(&self, sim: &dyn Simulation) -> bool {

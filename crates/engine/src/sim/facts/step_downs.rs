@@ -1,9 +1,7 @@
 //! Why a running leader stopped leading.
 
-use super::step::{Step, has_purpose};
-use super::{Candidacies, Candidacy, Motive};
+use super::step::Step;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::Purpose;
 use crate::sim::{CoordinationState, EventId, EventKind, Micros, Note, ProcessId, Reason, Simulation};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -13,10 +11,6 @@ pub struct StepDown {
     /// The first event of the step in which it happened.
     pub step: EventId,
     pub cause: StepDownCause,
-    /// The node whose election deposed the leader, and why it started that election.
-    pub challenger: Option<(ProcessId, Motive)>,
-    /// The number of tenures that had begun.
-    pub tenures: usize,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,47 +47,10 @@ pub enum StepDownCause {
 
 impl StepDown {
     /// Explains why `node`, the leader of `term`, stepped down in `step`.
-    pub(super) fn new(
-        sim: &dyn Simulation,
-        step: &Step,
-        node: ProcessId,
-        term: Option<Term>,
-        candidacies: &Candidacies,
-    ) -> StepDown {
+    pub(super) fn new(sim: &dyn Simulation, step: &Step, node: ProcessId, term: Option<Term>) -> StepDown {
         let kernel = sim.kernel();
-        let tenures = &kernel.leadership.tenures;
-        let cause = find_cause(sim, step, node, term);
-        let recent = || candidacies.recent().iter();
-        let challenge = match cause {
-            StepDownCause::HigherTerm { from, term } => {
-                let rivals = || recent().filter(|one| one.term == Some(term) && !one.is_pre_vote());
-                rivals().find(|one| one.node == from).or_else(|| rivals().next())
-            }
-            // A rival's heartbeat says nothing about the election that it won.
-            StepDownCause::Message { from, kind } if has_purpose(sim, kind, Purpose::Election) => {
-                let sent = step.delivery.map_or(0, |flight| flight.sent_event);
-                let earlier = &candidacies.recent()[..recent().take_while(|one| one.step <= sent).count()];
-                let since = sim.facts().tenure_ended_at(node, kernel.now).map_or(0, |tenure| tenure.from);
-                instigator(earlier, from, since)
-            }
-            _ => None,
-        };
-        let challenger = challenge.and_then(|one| Some((one.node, one.motive?)));
-        StepDown { node, at: kernel.now, step: kernel.step_event(), cause, challenger, tenures: tenures.len() }
+        StepDown { node, at: kernel.now, step: kernel.step_event(), cause: find_cause(sim, step, node, term) }
     }
-}
-
-/// Follows an election that passed from node to node back from `node` to where it began, but not beyond `since`.
-fn instigator(candidacies: &[Candidacy], mut node: ProcessId, since: Micros) -> Option<&Candidacy> {
-    let mut earliest = None;
-    for one in candidacies.iter().rev().take_while(|one| one.from >= since) {
-        if one.node == node {
-            earliest = Some(one);
-            let Some(Motive::Prompted(sender)) = one.motive else { break };
-            node = sender;
-        }
-    }
-    earliest
 }
 
 /// Whether `server` has ended the session of `client`, which at first sees only that its connection is closed.

@@ -24,6 +24,11 @@ pub struct NetworkConfig {
     pub disk_latency: (Micros, Micros),
 }
 
+impl NetworkConfig {
+    /// The key of the `loss` setting.
+    pub const LOSS_KEY: u8 = 3;
+}
+
 impl Default for NetworkConfig {
     fn default() -> NetworkConfig {
         NetworkConfig {

@@ -226,7 +226,14 @@ impl Kernel {
         if self.recently_lost.len() == MAX_RECENTLY_LOST {
             self.recently_lost.pop_front();
         }
-        self.recently_lost.push_back(Flight { state: FlightState::Lost(reason), lost_at: self.now, ..flight });
+        let flight = Flight { state: FlightState::Lost(reason), lost_at: self.now, ..flight };
+        self.recently_lost.push_back(flight);
+        if self.history.is_enabled()
+            && matches!(reason, LossReason::Random | LossReason::Dropped)
+            && flight.message.kind < FIRST_STORE_KIND
+        {
+            self.facts.failovers.get_or_insert_default().log.record_loss(flight);
+        }
         self.changes.network = true;
     }
 

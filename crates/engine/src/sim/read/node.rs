@@ -122,6 +122,11 @@ impl<'a> Node<'a> {
         self.runtime().status_since
     }
 
+    /// When it last started or restarted.
+    pub fn started_at(self) -> Micros {
+        self.runtime().started_at
+    }
+
     /// Whether it considered itself leader when it last crashed or paused.
     pub fn stopped_as_leader(self) -> bool {
         self.runtime().role_when_stopped == Role::Leader

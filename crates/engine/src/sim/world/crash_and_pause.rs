@@ -17,6 +17,7 @@ impl<P: Protocol> World<P> {
         runtime.write_count = 0;
         runtime.disk_free_at = now;
         runtime.status_since = now;
+        runtime.started_at = now;
         let incarnation = runtime.incarnation;
         // A process that has just started is not leading or following, so the tenures need no update.
         self.kernel.statuses[slot] = Status::Up;

@@ -1,9 +1,11 @@
 //! Implements `Simulation` for `World`.
 
 use super::World;
+use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::history::History;
 use crate::sim::legend::LegendItem;
 use crate::sim::network::message::{Message, MessageKind};
+use crate::sim::protocol::Transport;
 use crate::sim::protocol::{ElectionRequirements, Protocol, ProtocolSettings, Timer};
 use crate::sim::simulation::HasKernel;
 use crate::sim::{
@@ -85,6 +87,19 @@ impl<P: Protocol> Simulation for World<P> {
         }
         P::inspect_cluster(&self.settings[slot.min(self.settings.len() - 1)], &self.checker, &mut inspection);
         inspection
+    }
+
+    fn failover_rules(&self) -> FailoverRules {
+        P::failover_rules(&self.settings[0])
+    }
+
+    fn uses_connections(&self) -> bool {
+        let peer = if P::USES_SERVICE { ProcessId::Server(1) } else { ProcessId::Node(2) };
+        self.settings[0].transport(ProcessId::Node(1), peer) == Transport::Connection
+    }
+
+    fn is_custom(&self) -> bool {
+        self.settings[0].script_names().is_some()
     }
 
     fn requires_majority(&self) -> bool {

@@ -106,7 +106,9 @@ impl<P: Protocol> World<P> {
 
     fn fire_timer(&mut self, slot: usize, timer: u8) {
         let process = self.kernel.topology.process_at(slot);
-        let cause = self.kernel.timers.state(slot, timer).map(|state| state.set_by);
+        let state = self.kernel.timers.state(slot, timer);
+        let cause = state.map(|state| state.set_by);
+        self.kernel.facts.step.timer_set_at = state.map_or(0, |state| state.set_at);
         self.kernel.begin_step(process, EventKind::TimerFired { timer }, cause);
         self.kernel.timers.mark_fired(slot, timer);
         self.dispatch(slot, |instance, fx| instance.on_timer(P::Timer::from_number(timer), fx));

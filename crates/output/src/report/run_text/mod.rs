@@ -1,7 +1,9 @@
-//! The output of `run --text`: a run's outcome, a short timeline, and the messages that its elections took.
+//! The output of `run --text`: a run's failovers and outcome, a short timeline, and the messages that its elections took.
 
+mod database_rows;
 mod election_lines;
 mod election_rows;
+mod failovers;
 mod lines;
 mod outcome;
 mod protocol_lines;
@@ -80,9 +82,9 @@ pub fn describe_run(recording: &Recording, until: Moment) -> Result<(String, Box
     let (timeline, simulation) = Timeline::replay(recording, 0, until)?;
     let mut lines = vec![scenario.title.clone()];
     lines.push(format!(
-        "{}, {} nodes, seed {}, {} of simulated time",
+        "{}, {}, seed {}, {} of simulated time",
         words.preset_algorithm_name(scenario.algorithm.id(), scenario.preset),
-        simulation.topology().nodes().count(),
+        if scenario.nodes == 1 { "1 node".into() } else { format!("{} nodes", scenario.nodes) },
         scenario.seed,
         format_duration(simulation.now())
     ));
@@ -95,7 +97,9 @@ pub fn describe_run(recording: &Recording, until: Moment) -> Result<(String, Box
     if !sim.elects_leader() {
         messages.extend(describe_messages(&words, sim).map(|text| ("Sent".into(), text)));
     }
-    let mut sections = vec![heading, outcome, timeline.finish(), format_rows(sim, &messages)];
+    let mut sections = vec![heading];
+    sections.extend(failovers::describe_failovers(&words, sim));
+    sections.extend([outcome, timeline.finish(), format_rows(sim, &messages)]);
     sections.retain(|section| !section.is_empty());
     Ok((sections.join("\n"), simulation))
 }

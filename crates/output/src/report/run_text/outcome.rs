@@ -1,5 +1,6 @@
-//! The rows with which `run --text` begins: who leads and why, the outages, what was lost, and the safety verdicts.
+//! The rows of `run --text` about the outcome: who leads, the outages, what was lost, and the safety verdicts.
 
+use super::database_rows::database_rows;
 use super::recap::Recap;
 use super::single_decree::decree_rows;
 use super::write_rows::write_rows;
@@ -9,12 +10,9 @@ use conclave_engine::sim::facts::{Period, Periods};
 use conclave_engine::sim::{
     FencingMode, Micros, NodeSet, ProcessId, Simulation, Status, Verdict, check_linearizability,
 };
-use conclave_text::headline::{describe_region_failures, describe_violation, headline, leadership_headline};
+use conclave_text::headline::{describe_cuts, describe_region_failures, describe_violation, headline, status_title};
 use conclave_text::messages::store_writes::summarize_corruption;
-use conclave_text::narrators::lasting_win_reason;
-use conclave_text::narrators::patroni::report_rows;
 use conclave_text::region_loss::{describe_service_placement, explain_region_loss};
-use conclave_text::step_down::describe_step_down;
 use conclave_text::{
     Words, describe_stale_read, format_instant, format_list, format_node_set, format_number, format_range, printed_span,
 };
@@ -25,56 +23,25 @@ const MAX_PERIODS: usize = 4;
 pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     let mut rows = Vec::new();
     if simulation.elects_leader() {
-        rows.extend(leadership(words, simulation, recap));
+        rows.extend(leadership(words, simulation));
         rows.extend(stopped_processes(simulation));
         rows.extend(availability(simulation));
         rows.extend(write_rows(words, simulation));
-        rows.extend(background(words, simulation, recap));
+        rows.extend(background(simulation, recap));
     } else {
         rows.push(("At the end", headline(words, simulation).title));
         rows.extend(decree_rows(simulation));
     }
-    rows.extend(report_rows(simulation));
+    rows.extend(database_rows(simulation));
     rows.extend(safety(words, simulation));
     rows.extend(rival_memberships(simulation).unwrap_or_else(|| placement(simulation)));
     rows
 }
 
-fn leadership(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
-    let facts = simulation.facts();
-    let leaders = facts.acting_leaders();
-    let state = leadership_headline(words, simulation);
-    let mut rows = Vec::new();
-    let explanation = |title: &str| match state.title == title {
-        true => state.details.clone(),
-        false => format!("{}. {}", state.title, state.details),
-    };
-    let title = match leaders.nodes().collect::<Vec<_>>()[..] {
-        [] => "No leader".into(),
-        [leader] if simulation.replication().is_none() => words.describe_leader(leader, simulation.node(leader).term()),
-        _ => state.title.clone(),
-    };
-    let reasons = leaders.nodes().filter_map(|leader| recap.win_reasons.get(&leader).cloned());
-    if leaders.len() == 1 {
-        rows.extend(reasons.map(|reason| ("Why", reason)));
-        let has_fault = simulation.network().cut_count > 0 || stopped_processes(simulation).is_some();
-        if facts.outage_periods().is_ongoing() || state.title != title || has_fault {
-            let repeated = leaders.nodes().find_map(|leader| lasting_win_reason(words, simulation, leader));
-            let text = explanation(&title).replacen(&repeated.unwrap_or_default(), "", 1);
-            rows.push(("Current state", text.trim().replace("  ", " ")));
-        }
-    } else {
-        rows.push(("Why", explanation(&title)));
-        rows.extend(reasons.map(|reason| ("Leader", reason)));
-    }
-    let paused: NodeSet = leaders.nodes().filter(|&leader| !simulation.node(leader).is_working()).collect();
-    let remark = match paused.len() {
-        0 => String::new(),
-        1 => format!(" ({} is paused)", format_node_set(paused)),
-        _ => format!(" ({} are paused)", format_node_set(paused)),
-    };
-    rows.insert(0, ("At the end", title + &remark));
-    rows.retain(|(_, text)| !text.is_empty());
+fn leadership(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
+    let has_leader = !simulation.facts().acting_leaders().is_empty();
+    let mut rows = vec![("At the end", if has_leader { status_title(words, simulation) } else { "No leader".into() })];
+    rows.extend(describe_cuts(simulation).map(|text| ("Network", text)));
     rows
 }
 
@@ -93,13 +60,9 @@ fn stopped_processes(simulation: &dyn Simulation) -> Option<Row> {
 }
 
 /// How the run got to its outcome.
-fn background(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
+fn background(simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     let facts = simulation.facts();
     let mut rows = vec![recap.action_row()];
-    if let Some(step_down) = facts.step_downs().last() {
-        let text = describe_step_down(words, simulation, step_down);
-        rows.push(("Last step-down", format!("At {} ms, {text}", format_instant(step_down.at))));
-    }
     let winners = || facts.elections().all().filter_map(|election| election.winner);
     let count = |kept_session| winners().filter(|winner| winner.kept_session == kept_session).count() as u64;
     let remark = match count(true) {
@@ -194,7 +157,12 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
     let damage = if stats.corrupted > 0 { ", but the store was corrupted" } else { "" };
     add("Protocol safety", violations.next().unwrap_or_else(|| format!("no violations{damage}")));
     violations.for_each(|violation| add("Protocol safety", violation));
-    if simulation.store().config.fencing == FencingMode::On && stats.rejected > 0 && stats.corrupted == 0 {
+    if stats.rejected > 0 && simulation.store().config.fencing == FencingMode::Strict {
+        add(
+            "Fencing",
+            "The store also rejects a token that equals the highest one, which stops the current leader.".into(),
+        );
+    } else if stats.rejected > 0 && stats.corrupted == 0 && !simulation.workload().clock_token {
         let writes = if stats.rejected == 1 { "write" } else { "writes" };
         add("Fencing", format!("The store rejected the stale {writes}, so no data was corrupted."));
     }

@@ -1,17 +1,14 @@
 //! Remembers what the outcome's rows need and the end of a run no longer shows.
 
 use super::Row;
-use conclave_engine::sim::{Micros, ProcessId};
+use conclave_engine::sim::Micros;
 use conclave_text::{format_instant, format_number};
-use std::collections::BTreeMap;
 
 /// This many of the latest actions are listed.
 const MAX_ACTIONS: usize = 6;
 
 #[derive(Default)]
 pub(super) struct Recap {
-    /// When and why each node last won.
-    pub win_reasons: BTreeMap<ProcessId, String>,
     actions: Vec<String>,
 }
 

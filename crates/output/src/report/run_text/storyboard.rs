@@ -1,5 +1,6 @@
 //! The output of `check --captions`: each caption with the state that readers see above it.
 
+use super::database_rows::database_rows;
 use super::write_rows::write_rows;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::StageLayer;
@@ -10,7 +11,6 @@ use conclave_render::model::describe_node;
 use conclave_render::picture::{Layers, StageState};
 use conclave_render::story::Story;
 use conclave_text::headline::headline;
-use conclave_text::narrators::patroni::report_rows;
 use conclave_text::{Words, format_instant, format_node_set, printable, with_names};
 
 /// Of a longer log, only the end is listed.
@@ -83,7 +83,7 @@ fn describe_state(words: &Words, sim: &dyn Simulation) -> Vec<String> {
         lines.push(format!("Stale writes to the store: {} rejected, {} accepted", stats.rejected, stats.corrupted));
     }
     let rows =
-        write_rows(words, sim).into_iter().chain(report_rows(sim)).filter(|(label, _)| label.ends_with("writes"));
+        write_rows(words, sim).into_iter().chain(database_rows(sim)).filter(|(label, _)| label.ends_with("writes"));
     lines.extend(rows.map(|(label, value)| format!("{label}: {}", with_names(sim, value))));
     if let Some((_, read)) = sim.clients().all().filter(|(_, request)| request.is_read).last() {
         let result = match read.outcome {

@@ -10,14 +10,12 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::faults::descriptions::FieldRef;
 use conclave_engine::sim::{
-    Action, Event, EventId, EventKind, Job, LedgerEntry, Micros, ProcessId, Simulation, Target, WriteOutcome,
+    Action, Event, EventId, EventKind, Job, LedgerEntry, Micros, ProcessId, Simulation, WriteOutcome,
 };
 use conclave_text::messages::captions::quote;
 use conclave_text::messages::store_writes::{describe_corruption, describe_outcome};
-use conclave_text::narrators::lasting_win_reason;
-use conclave_text::{Names, Topic, Words, describe_action, describe_event, format_instant, format_node_set};
+use conclave_text::{Names, Topic, Words, describe_action, describe_event, format_node_set};
 use std::collections::VecDeque;
 
 #[derive(Default)]
@@ -43,6 +41,7 @@ struct PendingAction {
     /// The action's name in a scenario file, such as `partition`.
     name: &'static str,
     is_request: bool,
+    target: ProcessId,
     text: String,
     /// Why the target ignored the action, if it gave a reason.
     ignored_because: Option<String>,
@@ -127,6 +126,7 @@ impl Timeline {
                     at: event.at,
                     name,
                     is_request,
+                    target: event.process,
                     text: action
                         .map_or(line.text, |one| describe_action(words, simulation, &resolve_roles(simulation, one))),
                     ignored_because,
@@ -134,7 +134,7 @@ impl Timeline {
             }
             EventKind::RoleChanged(state) if is_campaign(state.role) => {}
             EventKind::RoleChanged(state) if state.role == Role::Leader => {
-                self.record_leader(words, simulation, event, line.text)
+                self.record_leader(simulation, event, line.text)
             }
             _ => self.lines.push(event.at, &line.text),
         }
@@ -142,7 +142,9 @@ impl Timeline {
 
     fn push_action(&mut self, action: &PendingAction, has_result: bool) {
         if let Some(reason) = action.ignored_because.as_ref().filter(|_| !has_result) {
-            return self.lines.push(action.at, &format!("{} The action had no effect: {reason}.", action.text));
+            return self
+                .lines
+                .push(action.at, &format!("{} The action had no effect on {}: {reason}.", action.text, action.target));
         }
         self.lines.push(action.at, &action.text);
         if !action.is_request {
@@ -150,15 +152,11 @@ impl Timeline {
         }
     }
 
-    fn record_leader(&mut self, words: &Words, simulation: &dyn Simulation, event: &Event, mut line: String) {
+    fn record_leader(&mut self, simulation: &dyn Simulation, event: &Event, mut line: String) {
         let node = event.process;
         let recent =
             simulation.facts().elections().all().rev().take_while(|one| one.decided_at.is_none_or(|at| at == event.at));
         if let Some(winner) = recent.filter_map(|election| election.winner).find(|winner| winner.node == node) {
-            let reason = lasting_win_reason(words, simulation, node).map_or(".".into(), |reason| format!(": {reason}"));
-            self.recap
-                .win_reasons
-                .insert(node, format!("{node} became the leader at {} ms{reason}", format_instant(event.at)));
             if winner.votes.len() > 1 && winner.members.is_majority(winner.votes) {
                 line += &format!(" Its quorum is {}.", format_node_set(winner.votes));
             }
@@ -212,20 +210,8 @@ impl Timeline {
     }
 }
 
-/// Replaces the roles that `Action::target` doesn't cover, such as a link's far end, with the nodes that hold them. The
-/// action must be the simulation's latest step.
 fn resolve_roles(simulation: &dyn Simulation, action: &Action) -> Action {
-    let resolve = |target: &mut Target| *target = simulation.resolve(*target).map_or(*target, Target::Process);
-    // A leader that steps down as it begins a transfer changes who holds the roles.
-    let has_same_roles = simulation.leader() == action.target;
     let mut action = action.clone();
-    for field in action.fault.describe().fields {
-        match field.value {
-            FieldRef::Endpoints(_, to, _) => resolve(to),
-            FieldRef::Successor(Some(to)) if has_same_roles => resolve(to),
-            FieldRef::Groups(groups) => groups.iter_mut().flatten().for_each(resolve),
-            _ => {}
-        }
-    }
+    action.resolve_roles(simulation);
     action
 }

@@ -9,6 +9,7 @@ use crate::picture::{Context, Prospects};
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::facts::CandidacyAnswer;
+use conclave_engine::sim::facts::Standing;
 use conclave_engine::sim::{LogKind, ProcessId, Reason, Status};
 use conclave_text::t;
 
@@ -59,7 +60,8 @@ fn contested_term(node: Node) -> Option<Term> {
 }
 
 fn role(context: Context, kind: LogKind, node: Node) -> Phrase {
-    let is_stale = context.state.find(node.process).is_some_and(|(_, facts)| facts.is_outranked);
+    let is_stale =
+        context.state.find(node.process).is_some_and(|(_, facts)| facts.standing == Standing::ReplacedLeader);
     let role = match () {
         () if is_stale => t!("board-old-leader"),
         () if node.role() == Role::Leader => role_label(node.model),

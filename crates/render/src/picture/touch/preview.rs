@@ -137,7 +137,7 @@ impl Picture {
             side.iter().copied().filter(|&process| process.is_node() && self.state.is_down(process)).collect();
         // The members of a service in regions decide which side reaches it.
         (is_shown && self.state.service_quorum.is_none())
-            .then(|| future_title(side, self.state.members, crashed, servers as u8))
+            .then(|| future_title(side, &self.state, crashed, servers as u8))
     }
 
     /// The box and the text of a label that is `distance` above `at`, or below it if there is no room.

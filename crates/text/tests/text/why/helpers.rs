@@ -6,7 +6,7 @@ use conclave_engine::sim::{
     DEFAULT_CAPACITY, EventId, Fault, Initiator, MILLISECOND, ProcessId, Rule, SECOND, Simulation, Value,
 };
 use conclave_text::Words;
-use conclave_text::why::{Explanation, Question, explain};
+use conclave_text::why::{Explanation, Question, Step, explain};
 
 pub fn open_sim(protocol: &str, configure: impl FnOnce(&mut Scenario)) -> Box<dyn Simulation> {
     let algorithm = Algorithm::by_id(protocol).expect("known algorithm");
@@ -51,10 +51,17 @@ pub fn inject(sim: &mut dyn Simulation, fault: Fault) -> EventId {
 }
 
 /// Answers `question` and asserts that every step is a complete sentence and links only to retained events.
+/// The rows of a failover and their events count as steps.
 pub fn ask(sim: &dyn Simulation, protocol: &str, question: Question) -> Explanation {
-    let explanation = explain(&Words::for_algorithm(protocol), sim, question);
+    let mut explanation = explain(&Words::for_algorithm(protocol), sim, question);
+    if explanation.sections.is_empty() {
+        assert!((1..=3).contains(&explanation.summary.len()), "{:?}", explanation.summary);
+    }
+    for section in explanation.sections.clone() {
+        explanation.steps.push(Step { event: None, at: None, text: section.text, rule: None });
+        explanation.steps.extend(section.steps);
+    }
     assert!(!explanation.steps.is_empty(), "{}: no answer", explanation.question);
-    assert!((1..=3).contains(&explanation.summary.len()), "{:?}", explanation.summary);
     assert!(explanation.details().iter().filter_map(|step| step.at).is_sorted());
     for step in &explanation.steps {
         let event = step.event.map(|event| sim.history().event(event).expect("the step's event is retained"));

@@ -126,9 +126,9 @@ fn no_leader_is_explained_by_a_crashed_majority() {
     let crashes: Vec<EventId> =
         [1, 2, 3].map(|node| inject(sim.as_mut(), Fault::Crash(Target::Process(ProcessId::Node(node))))).to_vec();
     step_until(sim.as_mut(), "no leader", |sim| leader(sim).is_none());
-    assert_eq!(run_question(sim.as_ref()), Question::NoLeader);
-    let explanation = ask(sim.as_ref(), "raft", Question::NoLeader);
-    assert!(full_text(&explanation).starts_with("Only 2 of 5 nodes are up, and a quorum requires 3."));
+    assert_eq!(run_question(sim.as_ref()), Question::Failover);
+    let explanation = ask(sim.as_ref(), "raft", Question::Failover);
+    assert!(full_text(&explanation).contains("needs 3 of 5 and reaches 2"));
     assert!(cites(&explanation, 'R', 7));
     assert!(crashes.into_iter().all(|crash| links_to(&explanation, crash)), "each crash has a step");
 }
@@ -138,7 +138,7 @@ fn no_leader_is_explained_by_the_pending_election_timeout() {
     let mut sim = raft_sim();
     let old = wait_for_leader(sim.as_mut());
     let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
-    let explanation = ask(sim.as_ref(), "raft", Question::NoLeader);
+    let explanation = ask(sim.as_ref(), "raft", Question::Failover);
     assert!(full_text(&explanation).contains("will start an election in "));
     assert!(links_to(&explanation, crash), "a step links to the leader's crash");
 }
@@ -180,15 +180,15 @@ fn stale_leader_is_explained_by_its_isolation() {
     let old = wait_for_leader(sim.as_mut());
     let isolation = inject(sim.as_mut(), Fault::Isolate(Target::Process(old)));
     step_until(sim.as_mut(), "two leaders", |sim| sim.facts().has_rival_claims());
+    sim.run_until(sim.now() + SECOND);
     let explanation = ask(sim.as_ref(), "raft", Question::Leader(old));
     assert_eq!(explanation.question, format!("Why does {old} still think it's the leader?"));
-    assert!(full_text(&explanation).contains("CheckQuorum is off"));
-    assert!(full_text(&explanation).contains(&format!("No running node can reach {old}.")));
+    assert!(full_text(&explanation).contains(&format!("{old} still thinks it leads, but can't commit.")));
     assert!(cites(&explanation, 'R', 21));
     assert!(links_to(&explanation, isolation));
-    assert_eq!(run_question(sim.as_ref()), Question::MultipleLeaders);
-    let both = ask(sim.as_ref(), "raft", Question::MultipleLeaders);
-    assert!(full_text(&both).starts_with("Two nodes think they are the leader: "));
+    assert_eq!(run_question(sim.as_ref()), Question::Failover);
+    let both = ask(sim.as_ref(), "raft", Question::Failover);
+    assert_eq!(both.sections, explanation.sections);
     assert!(links_to(&both, isolation));
 }
 
@@ -243,7 +243,7 @@ fn down_or_paused_node_links_to_the_fault() {
     let old = wait_for_leader(sim.as_mut());
     let paused = inject(sim.as_mut(), Fault::Pause(Target::Process(old)));
     let explanation = ask(sim.as_ref(), "raft", Question::Leader(old));
-    assert!(full_text(&explanation).contains("is paused"));
+    assert!(full_text(&explanation).contains("You paused leader"));
     assert!(links_to(&explanation, paused));
     let other = sim.topology().nodes().find(|&node| node != old).expect("another node");
     let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(other)));
@@ -285,7 +285,7 @@ fn every_question_has_an_answer_in_every_protocol() {
             for round in 0..sweep::size(2, 6) {
                 player.advance((1 + round) * 40 * MILLISECOND);
                 let sim = player.sim();
-                let mut questions = vec![run_question(sim), Question::NoLeader, Question::MultipleLeaders];
+                let mut questions = vec![run_question(sim), Question::Headline];
                 for process in sim.topology().nodes() {
                     questions.extend(node_questions(&words, sim, process));
                 }
@@ -332,7 +332,7 @@ fn lagging_node_is_explained_as_ineligible() {
     let until = sim.now() + 90 * SECOND;
     sim.run_until(until);
     assert_eq!(super::helpers::leader(sim.as_ref()), None);
-    for question in [Question::NotLeader(lagging), Question::NoLeader] {
+    for question in [Question::NotLeader(lagging), Question::Failover] {
         let explanation = full_text(&ask(sim.as_ref(), "lease", question));
         assert!(explanation.contains("Its data lags too far behind"), "{explanation}");
     }
@@ -348,11 +348,7 @@ fn bully_with_a_quorum_explains_too_few_responses() {
     }
     let until = sim.now() + 5 * SECOND;
     sim.run_until(until);
-    let explanation = ask(sim.as_ref(), "bully", Question::NoLeader);
-    assert!(
-        explanation.steps[0].text.contains("Too few nodes responded to form a quorum"),
-        "{}",
-        full_text(&explanation)
-    );
-    assert_eq!(explanation.steps[0].rule.map(|cited| cited.rule), Some(Rule::new('B', 10)));
+    let explanation = ask(sim.as_ref(), "bully", Question::Failover);
+    assert!(full_text(&explanation).contains("needs 3 of 5 and reaches 2"), "{}", full_text(&explanation));
+    assert!(cites(&explanation, 'B', 10));
 }

@@ -1,6 +1,7 @@
 //! The text that goes with the picture: what to watch while a step plays, and then its caption.
 
 use super::player::LessonPlayer;
+use crate::ui::features::failover::PhaseBar;
 use conclave_render::model::escape_xml;
 use conclave_state::lesson::LessonMode;
 use conclave_text::t;
@@ -45,6 +46,10 @@ pub fn StepText(player: LessonPlayer) -> impl IntoView {
             false => (stop.title, stop.caption),
         }
     });
+    let shows_phases = move || {
+        !player.is_approaching()
+            && player.directing_step().is_some_and(|step| step.highlights.iter().any(|it| *it == "phases"))
+    };
     // An answer moves the run past the moment that the caption describes.
     let is_outdated = move || player.answer().is_some() && player.mode() != LessonMode::Free;
     view! {
@@ -56,6 +61,7 @@ pub fn StepText(player: LessonPlayer) -> impl IntoView {
                 data-words="2"
                 inner_html=move || escape_xml(&texts.get().1)
             ></p>
+            <Show when=shows_phases><PhaseBar session=player.session()/></Show>
         </div>
     }
 }

@@ -1,0 +1,48 @@
+//! How Zab chooses a leader, for the account of a failover.
+
+use super::settings::ZabSettings;
+use crate::sim::facts::Step;
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, Signal};
+use crate::sim::{Note, ProcessId, Simulation};
+
+pub(super) fn rules(settings: &ZabSettings) -> FailoverRules {
+    FailoverRules {
+        counts_votes: false,
+        signal,
+        obstacle,
+        ..FailoverRules::voting(settings.sync_timeout(), &["tick_time"])
+    }
+}
+
+fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
+    let node = step.process?;
+    let was_established = |leader| sim.facts().last_elected() == Some(leader);
+    step.notes.iter().find_map(|&note| match note {
+        Note::VoteSettled { leader, .. } if leader == node => Some(Signal::Chose(node, compare(sim, node)?, None)),
+        Note::LeaderLost { leader } if !was_established(leader) => Some(Signal::Restarted),
+        Note::LeadershipAbandoned { .. } if !was_established(node) => Some(Signal::Restarted),
+        _ => None,
+    })
+}
+
+/// Compares the winner of a vote with the best server that it beat.
+fn compare(sim: &dyn Simulation, node: ProcessId) -> Option<Choice> {
+    let own = sim.inspect(node).rank?;
+    let voters = sim.node(node).connected_nodes() & sim.members_of(node).voters;
+    let beaten = voters.nodes().filter_map(|voter| sim.inspect(voter).rank).filter(|&rank| rank < own);
+    // A server with a higher ID would have won a tie, so the comparison with it is the one that decided.
+    let runner_up = beaten.max_by_key(|&rank| (rank.server > node, rank))?;
+    Some(Choice::Rank { own, runner_up })
+}
+
+fn obstacle(sim: &dyn Simulation, _: &Failover) -> Option<Obstacle> {
+    if sim.network().cut_count == 0 {
+        return None;
+    }
+    let able = sim.nodes_where(|node| sim.members().may_vote(node.id()) && node.reaches_quorum());
+    let vote_of = |node| sim.inspect(node).proposed_leader.map(|vote| vote.candidate);
+    let favorite = vote_of(able.nodes().next()?).filter(|&favorite| !able.contains(favorite))?;
+    let is_heard = !(sim.node(favorite).connected_nodes() & able).is_empty();
+    (is_heard && able.nodes().all(|node| vote_of(node) == Some(favorite)))
+        .then_some(Obstacle::UnreachableFavorite(favorite))
+}

@@ -1,0 +1,310 @@
+//! The attempts to take over, and why each unsuccessful one failed.
+
+use super::fault_log::{FaultLog, Faults};
+use super::obstacle::can_compete;
+use super::{Choice, Failover, Head, Mark};
+use crate::sim::facts::step::has_purpose;
+use crate::sim::facts::{Candidacies, Candidacy, Motive, Step};
+use crate::sim::network::message::{Purpose, Shape};
+use crate::sim::{EventId, Flight, Node, NodeSet, ProcessId, QuorumKind, Reason, Role, Simulation, Term};
+
+/// More than a round in which every node of the largest cluster campaigns.
+const MAX_ATTEMPTS: usize = 64;
+
+/// One node's campaign, or its turn at the service.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Attempt {
+    pub node: ProcessId,
+    /// The term that it would lead, if that is known in advance.
+    pub term: Option<Term>,
+    pub began: Mark,
+    /// What it asks the voters for, if it collects votes.
+    pub asks_for: Option<QuorumKind>,
+    /// The votes that have reached it, including its own.
+    pub votes: NodeSet,
+    pub needed: usize,
+    /// When it could no longer succeed, and why.
+    pub defeat: Option<(Mark, Defeat)>,
+    /// The faults behind the defeat.
+    pub faults: Faults,
+    /// The step in which its candidacy began. A successful PreVote round leads to a second one.
+    candidacy: EventId,
+    is_ordered: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Defeat {
+    /// It crashed, paused or was cut off.
+    Unavailable,
+    /// Its turn came for a session from before its restart.
+    OldSession,
+    /// These voters' votes were lost.
+    LostVotes(NodeSet),
+    /// Its requests to these voters were lost, or their votes.
+    LostMessages(NodeSet),
+    /// These voters have more up-to-date logs. `by_term` says that their last entries are from a later term.
+    StaleLog {
+        voters: NodeSet,
+        by_term: bool,
+    },
+    /// Too many voters chose a rival in the same term.
+    Outvoted,
+    /// These candidates divided the votes so that none could win.
+    SplitVote(NodeSet),
+    /// The voters had moved on to a higher term or ballot.
+    Preempted,
+    Refused(NodeSet, Reason),
+    /// It timed out before the election had a result.
+    Unfinished,
+}
+
+impl Defeat {
+    /// Whether the candidate only lost to a rival, which costs the cluster no time.
+    pub fn is_routine(self) -> bool {
+        matches!(self, Defeat::Outvoted | Defeat::Preempted)
+    }
+
+    /// Its ID in the JSON summary and in the catalogs.
+    pub fn id(self) -> &'static str {
+        match self {
+            Defeat::Unavailable => "unavailable",
+            Defeat::OldSession => "old_session",
+            Defeat::LostVotes(_) => "lost_votes",
+            Defeat::LostMessages(_) => "lost_messages",
+            Defeat::StaleLog { .. } => "stale_log",
+            Defeat::Outvoted => "outvoted",
+            Defeat::SplitVote(_) => "split_vote",
+            Defeat::Preempted => "preempted",
+            Defeat::Refused(..) => "refused",
+            Defeat::Unfinished => "unfinished",
+        }
+    }
+}
+
+impl Attempt {
+    pub(super) fn new(node: ProcessId, term: Option<Term>, began: Mark) -> Attempt {
+        Attempt {
+            node,
+            term,
+            began,
+            asks_for: None,
+            votes: NodeSet::default(),
+            needed: 0,
+            defeat: None,
+            faults: Faults::default(),
+            candidacy: began.event,
+            is_ordered: false,
+        }
+    }
+}
+
+impl Failover {
+    pub(super) fn add_attempt(&mut self, attempt: Attempt) {
+        if self.attempts.len() == MAX_ATTEMPTS {
+            self.attempts.remove(1);
+            self.dropped_attempts += 1;
+        }
+        self.attempts.push(attempt);
+    }
+
+    /// Follows the candidacies of an algorithm that counts votes. A failover that `is_new` takes on those in progress.
+    pub(super) fn update_campaigns(
+        &mut self,
+        sim: &dyn Simulation,
+        log: &FaultLog,
+        step: &Step,
+        candidacies: &Candidacies,
+        is_new: bool,
+    ) {
+        for node in sim.topology().nodes().filter(|&node| is_new || step.process == Some(node)) {
+            let is_current = |one: &&Candidacy| one.step == Mark::now(sim).event || is_new && can_still_win(sim, one);
+            if let Some(candidacy) = candidacies.latest_of(node).filter(is_current) {
+                self.add_campaign(sim, step, candidacy);
+            }
+        }
+        for index in 0..self.attempts.len() {
+            let attempt = &mut self.attempts[index];
+            if attempt.defeat.is_some() && step.process != Some(attempt.node) {
+                continue;
+            }
+            let is_own = |one: &&Candidacy| (one.node, one.step) == (attempt.node, attempt.candidacy);
+            let Some(candidacy) = candidacies.recent().iter().rfind(is_own) else { continue };
+            attempt.votes = candidacy.votes;
+            if sim.node(attempt.node).is_leader() && sim.node(attempt.node).term() == attempt.term {
+                attempt.defeat.take_if(|_| candidacies.latest_of(attempt.node) == Some(candidacy));
+            } else if attempt.defeat.is_none() && !can_still_win(sim, candidacy) {
+                let (defeat, faults) = find_defeat(sim, log, candidacy);
+                attempt.defeat = Some((Mark::now(sim), defeat));
+                attempt.faults = faults;
+                self.mark_split_vote(sim, candidacy.proposed_term());
+            }
+        }
+    }
+
+    fn add_campaign(&mut self, sim: &dyn Simulation, step: &Step, candidacy: &Candidacy) {
+        let node = candidacy.node;
+        let is_pre_vote =
+            |it: &&mut Attempt| it.node == node && it.defeat.is_none() && it.asks_for == Some(QuorumKind::PreVotes);
+        if let Some(attempt) = self.attempts.iter_mut().rfind(is_pre_vote).filter(|_| step.delivery.is_some()) {
+            attempt.candidacy = candidacy.step;
+            attempt.asks_for = candidacy.asks_for;
+        } else if candidacy.asks_for.is_some() && can_compete(sim, node) {
+            self.add_attempt(Attempt {
+                asks_for: candidacy.asks_for,
+                needed: sim.members_of(node).quorum(),
+                is_ordered: matches!(candidacy.motive, Some(Motive::Ordered | Motive::Prompted(_))),
+                ..Attempt::new(node, candidacy.proposed_term(), Mark { at: candidacy.from, event: candidacy.step })
+            });
+        }
+    }
+
+    fn mark_split_vote(&mut self, sim: &dyn Simulation, term: Option<Term>) {
+        let rivals = || self.attempts.iter().filter(|attempt| attempt.term == term);
+        let candidates: NodeSet = rivals().map(|attempt| attempt.node).collect();
+        if candidates.len() < 2 || rivals().any(|attempt| attempt.defeat.is_none()) {
+            return;
+        }
+        for attempt in self.attempts.iter_mut().filter(|attempt| attempt.term == term) {
+            if matches!(attempt.defeat, Some((_, Defeat::Outvoted))) {
+                attempt.defeat = Some((Mark::now(sim), Defeat::SplitVote(candidates)));
+            }
+        }
+    }
+
+    /// Ends every open attempt but the winner's. One for a later term hasn't failed, and may begin the next failover.
+    pub(super) fn close_attempts(&mut self, sim: &dyn Simulation, winner: ProcessId) {
+        let term = sim.node(winner).term();
+        self.attempts.retain(|it| it.defeat.is_some() || it.node == winner || it.asks_for.is_some() && it.term <= term);
+        for attempt in self.attempts.iter_mut().filter(|attempt| attempt.node != winner) {
+            let defeat = if attempt.term == term { Defeat::Outvoted } else { Defeat::Preempted };
+            attempt.defeat.get_or_insert((Mark::now(sim), defeat));
+        }
+    }
+
+    /// The votes with which `node` has just won. `None` unless they are a quorum.
+    pub(super) fn count_votes(
+        &self,
+        sim: &dyn Simulation,
+        node: ProcessId,
+        candidacies: &Candidacies,
+    ) -> Option<Choice> {
+        let members = sim.members_of(node);
+        let electorate = members.voters | members.outgoing_voters;
+        let candidacy = candidacies.latest_of(node)?;
+        let own = self.leading_attempt();
+        let began = own.map_or(candidacy.from, |attempt| attempt.began.at);
+        let rival = self.defeats().rfind(|(other, mark, _)| other.node != node && mark.at > began);
+        let head = match rival {
+            Some((rival, ..)) if rival.term == candidacy.term => Head::Faster,
+            Some((_, _, Defeat::Preempted)) => Head::Higher,
+            _ if own.is_some_and(|attempt| attempt.is_ordered) => Head::Ordered,
+            _ if !self.stalls.is_empty() || self.defeats().any(|(other, ..)| other.began.at < began) => Head::Next,
+            _ => Head::First,
+        };
+        let voters = candidacy.votes & electorate;
+        members.is_majority(voters).then_some(Choice::Votes { voters, total: electorate.len(), head })
+    }
+
+    /// Records that the service has moved on to `holder`, past any node whose turn it was.
+    pub(super) fn pass_turn(&mut self, sim: &dyn Simulation, log: &FaultLog, holder: Option<(ProcessId, Term)>) {
+        if let Some(attempt) = self.attempts.last_mut().filter(|attempt| attempt.defeat.is_none()) {
+            let node = attempt.node;
+            let since = sim.now().saturating_sub(2 * sim.failover_rules().timeout);
+            attempt.faults = log.breaking(sim, &|from, to| from == node && (to == node || !to.is_node()), since);
+            let has_restarted = sim.node(node).is_up() && sim.node(node).started_at() > since;
+            attempt.defeat =
+                Some((Mark::now(sim), if has_restarted { Defeat::OldSession } else { Defeat::Unavailable }));
+        }
+        if let Some((node, term)) = holder {
+            self.add_attempt(Attempt::new(node, Some(term), Mark::now(sim)));
+        }
+    }
+
+    /// Records that `node` has given up on an election that all candidates share.
+    pub(super) fn restart_election(&mut self, sim: &dyn Simulation, log: &FaultLog, node: ProcessId) {
+        let began = self.election_start().unwrap_or(self.began);
+        let is_electoral =
+            |flight: &Flight| flight.sent_at >= began.at && has_purpose(sim, flight.message.kind, Purpose::Election);
+        let (lost, mut faults) = log.losses(sim, &is_electoral);
+        let defeat = if lost.is_empty() {
+            Defeat::Unfinished
+        } else {
+            Defeat::LostMessages(lost.iter().map(|it| it.message.to).collect())
+        };
+        if lost.is_empty() {
+            for fault in log.breaking(sim, &|_, _| true, began.at).all().iter().filter(|fault| fault.mark > began) {
+                faults.add(Some(fault));
+            }
+        }
+        self.chosen = None;
+        self.add_attempt(Attempt { defeat: Some((Mark::now(sim), defeat)), faults, ..Attempt::new(node, None, began) });
+    }
+}
+
+/// The voter that a message concerns, if it is a request of the `candidacy` or a vote for it.
+fn voter_of(sim: &dyn Simulation, candidacy: &Candidacy, flight: &Flight) -> Option<ProcessId> {
+    let message = flight.message;
+    if flight.sent_event < candidacy.step || flight.term != candidacy.proposed_term() {
+        None
+    } else if message.from == candidacy.node && has_purpose(sim, message.kind, Purpose::Candidacy) {
+        Some(message.to)
+    } else {
+        (message.to == candidacy.node && flight.shape == Shape::Grant).then_some(message.from)
+    }
+}
+
+/// The voters whose votes have arrived or may yet arrive.
+fn possible_votes(sim: &dyn Simulation, candidacy: &Candidacy) -> NodeSet {
+    let arriving = sim.messages_in_flight().filter(|flight| !sim.node(flight.message.to).is_down());
+    let pending: NodeSet = arriving.filter_map(|flight| voter_of(sim, candidacy, flight)).collect();
+    candidacy.votes | pending | candidacy.granted.nodes().filter(|&voter| is_writing(sim, voter)).collect()
+}
+
+/// Whether a node's messages may be waiting for its disk.
+fn is_writing(sim: &dyn Simulation, node: ProcessId) -> bool {
+    sim.node(node).is_up() && sim.node(node).disk().busy_until >= sim.now().max(1)
+}
+
+pub(super) fn can_still_win(sim: &dyn Simulation, candidacy: &Candidacy) -> bool {
+    let node = candidacy.node;
+    candidacy.is_open
+        && sim.node(node).is_up()
+        && (is_writing(sim, node) || sim.is_quorum(node, possible_votes(sim, candidacy)))
+}
+
+fn find_defeat(sim: &dyn Simulation, log: &FaultLog, candidacy: &Candidacy) -> (Defeat, Faults) {
+    let node = candidacy.node;
+    if !sim.node(node).is_up() {
+        return (Defeat::Unavailable, Faults::of(log.current.as_ref()));
+    }
+    if !can_compete(sim, node) {
+        return (Defeat::Unavailable, Faults::of(log.separating(sim, node, &|_| true).all().last()));
+    }
+    let possible = possible_votes(sim, candidacy);
+    let (lost, faults) = log.losses(sim, &|flight| voter_of(sim, candidacy, flight).is_some());
+    let unheard: NodeSet = lost.iter().filter_map(|flight| voter_of(sim, candidacy, flight)).collect();
+    if !sim.is_quorum(node, possible) && sim.is_quorum(node, possible | unheard) {
+        let are_votes = lost.iter().all(|flight| flight.message.to == node);
+        return (if are_votes { Defeat::LostVotes(unheard) } else { Defeat::LostMessages(unheard) }, faults);
+    }
+    let refusers = |id: &str| -> NodeSet {
+        candidacy.refusals.iter().filter(|(_, reason)| reason.0 == id).map(|&(voter, _)| voter).collect()
+    };
+    let last_term = |node| sim.inspect(node).log_end.map(|end| end.term);
+    let voters = refusers("log_not_up_to_date");
+    let is_overtaken =
+        sim.nodes().any(|other| other.id() != node && other.hears(node) && other.term() > candidacy.proposed_term());
+    let is_rival = |other: Node| other.id() != node && other.role() != Role::Follower && other.term() == candidacy.term;
+    let defeat = match candidacy.refusals.first() {
+        _ if !voters.is_empty() => {
+            Defeat::StaleLog { voters, by_term: voters.nodes().all(|it| last_term(it) > last_term(node)) }
+        }
+        _ if !refusers("voted_already").is_empty() => Defeat::Outvoted,
+        _ if is_overtaken => Defeat::Preempted,
+        Some(&(_, reason)) => Defeat::Refused(refusers(reason.0), reason),
+        // Custom code gives no reasons for its refusals.
+        None if sim.nodes().any(is_rival) => Defeat::Outvoted,
+        None => Defeat::Unfinished,
+    };
+    (defeat, Faults::default())
+}

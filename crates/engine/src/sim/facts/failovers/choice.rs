@@ -1,0 +1,118 @@
+//! Who won a failover, and which comparison decided it.
+
+use super::{Faults, Mark};
+use crate::sim::{NodeSet, ProcessId, ServerRank, Simulation, Term};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Win {
+    pub mark: Mark,
+    pub node: ProcessId,
+    pub term: Option<Term>,
+    pub choice: Choice,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Choice {
+    /// The old leader carries on without an election, after these repairs.
+    Recovered(Faults),
+    /// It had these votes or promises, including its own, out of `total`.
+    Votes {
+        voters: NodeSet,
+        total: usize,
+        head: Head,
+    },
+    /// Its Zab vote beat the runner-up's.
+    Rank {
+        own: ServerRank,
+        runner_up: ServerRank,
+    },
+    /// No node with a higher ID took part. These have one.
+    HighestId(NodeSet),
+    /// It ranked first among the nodes that answered a round of pings.
+    Discovered,
+    /// It is the first running node in a fixed order of standbys.
+    Standby,
+    /// Its znode had the lowest sequence number, which is this one.
+    FirstInQueue(u64),
+    /// It reconnected before its session expired.
+    KeptSession,
+    /// Its compare-and-set was the first to succeed.
+    FirstToAcquire,
+    /// It held the previous lease under another identity, and had to wait for that to expire.
+    OutwaitedOwnLease,
+    /// The Kafka controller appointed it, passing over these earlier replicas.
+    Appointed(Appointment, NodeSet),
+    SynchronousStandby,
+    /// No other replica competed.
+    OnlyReplica,
+    /// It had this many more bytes of WAL than the best rival.
+    MostWal(ProcessId, u64),
+    /// It had as much WAL as the best rival, and a higher priority.
+    Priority(ProcessId),
+    /// It tied with the best rival, and acquired the key first.
+    FirstOfEquals(ProcessId),
+    /// The algorithm gave no reason, or a disabled rule may have decided.
+    Unstated,
+}
+
+/// What gave a candidate its head start.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Head {
+    /// No other node asked before it.
+    First,
+    /// It was the first to ask after an election had failed or become possible.
+    Next,
+    /// It was told to ask.
+    Ordered,
+    /// It had a rival in its own term, and collected its votes sooner.
+    Faster,
+    /// It had a rival with a lower term or ballot.
+    Higher,
+}
+
+/// The rule by which a Kafka controller picked a broker.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Appointment {
+    InSync,
+    Eligible,
+    LastKnown,
+    Unclean,
+    Preferred,
+    Requested,
+}
+
+impl Choice {
+    /// Its ID in the JSON summary and in the catalogs.
+    pub fn id(&self) -> &'static str {
+        match self {
+            Choice::Recovered(_) => "recovered",
+            Choice::Votes { .. } => "votes",
+            Choice::Rank { own, runner_up } if own.epoch != runner_up.epoch => "newest_epoch",
+            Choice::Rank { own, runner_up } if own.zxid != runner_up.zxid => "newest_zxid",
+            Choice::Rank { .. } => "highest_server_id",
+            Choice::HighestId(_) => "highest_id",
+            Choice::Discovered => "discovered",
+            Choice::Standby => "standby",
+            Choice::FirstInQueue(_) => "first_in_queue",
+            Choice::KeptSession => "kept_session",
+            Choice::FirstToAcquire => "first_to_acquire",
+            Choice::OutwaitedOwnLease => "outwaited_own_lease",
+            Choice::Appointed(Appointment::InSync, _) => "first_in_sync",
+            Choice::Appointed(Appointment::Eligible, _) => "from_elr",
+            Choice::Appointed(Appointment::LastKnown, _) => "last_known",
+            Choice::Appointed(Appointment::Unclean, _) => "unclean",
+            Choice::Appointed(Appointment::Preferred, _) => "preferred",
+            Choice::Appointed(Appointment::Requested, _) => "requested",
+            Choice::SynchronousStandby => "synchronous_standby",
+            Choice::OnlyReplica => "only_replica",
+            Choice::MostWal(..) => "most_wal",
+            Choice::Priority(_) => "priority",
+            Choice::FirstOfEquals(_) => "first_of_equals",
+            Choice::Unstated => "unstated",
+        }
+    }
+
+    pub(crate) fn by_id(sim: &dyn Simulation, node: ProcessId) -> Choice {
+        Choice::HighestId(sim.nodes_where(|other| sim.labels().ids.is_higher(other.id(), node)))
+    }
+}

@@ -1,0 +1,163 @@
+//! What a failover cost. Damage counts toward a failover until the next one begins.
+
+use super::{Failover, Win};
+use crate::sim::facts::{Facts, Step, StepDown};
+use crate::sim::{
+    CoordinationState, Kernel, LedgerEntry, Micros, Note, ProcessId, Promotion, Simulation, Tenure, WriteOutcome,
+    WriteStats,
+};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Cost {
+    /// The part of the failover that was an [outage](Facts::outages).
+    pub outage: Micros,
+    /// The acknowledged client writes that were lost.
+    pub lost_writes: u64,
+    /// The promotion of a database replica, which says what was never replicated.
+    pub promotion: Option<Promotion>,
+    pub overwritten: Option<Overwritten>,
+    pub corrupting_writes: u64,
+    pub fenced_writes: u64,
+    /// The latest corrupting write, and the latest stale write that was fenced.
+    pub corruption: Option<LedgerEntry>,
+    pub rejection: Option<LedgerEntry>,
+    /// Whether the old leader kept working, so that there was no outage, but lacked the replicas to commit.
+    pub could_not_commit: bool,
+    /// For how long there had been several leaders, if this failover decided between them.
+    pub ended_overlap: Option<Micros>,
+    /// The tenure of an old leader that outlasted the win. It counts as ended once that node prevails again.
+    pub lingering: Option<Tenure>,
+    /// How the old leader gave up its role, unless it crashed or still claims it.
+    pub step_down: Option<StepDown>,
+}
+
+impl Cost {
+    pub fn loses_writes(&self) -> bool {
+        self.lost_writes > 0 || self.promotion.as_ref().is_some_and(Promotion::loses_writes)
+    }
+}
+
+/// The most log entries that one node had to discard for the new leader's.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Overwritten {
+    pub node: ProcessId,
+    pub count: u64,
+    /// The index of the first one, if the algorithm reports it.
+    pub first: Option<u64>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Damage {
+    lost_writes: u64,
+    overwritten: Option<Overwritten>,
+    corruption: Option<LedgerEntry>,
+    rejection: Option<LedgerEntry>,
+    /// The store's totals when the failover began.
+    store: WriteStats,
+    /// Whether the old leader was cut off from an in-sync replica whose acknowledgment it needed.
+    lacks_replicas: bool,
+}
+
+/// The write that has corrupted the store in the current step, or that was fenced because it was stale.
+#[inline]
+pub(in crate::sim) fn harmful_write(kernel: &Kernel) -> Option<&LedgerEntry> {
+    kernel.store.ledger.back().filter(|write| {
+        write.event >= kernel.step_event()
+            && match write.outcome {
+                WriteOutcome::Rejected => write.token < write.newer_token,
+                outcome => matches!(outcome, WriteOutcome::Stale | WriteOutcome::Overwrote),
+            }
+    })
+}
+
+impl Damage {
+    pub fn new(sim: &dyn Simulation, leader: Option<ProcessId>) -> Damage {
+        let lacks_replicas = match (leader, sim.service_record()) {
+            (Some(leader), Some(CoordinationState::Partition { in_sync, .. })) => {
+                !sim.failover_rules().commits_alone
+                    && in_sync.iter().any(|&replica| !sim.node(leader).connected_nodes().contains(replica))
+            }
+            _ => false,
+        };
+        Damage {
+            lacks_replicas,
+            corruption: None,
+            rejection: None,
+            lost_writes: 0,
+            overwritten: None,
+            store: sim.store().stats,
+        }
+    }
+
+    pub fn record(&mut self, sim: &dyn Simulation, step: &Step) {
+        if let Some(&write) = harmful_write(sim.kernel()) {
+            if write.outcome == WriteOutcome::Rejected {
+                self.rejection = Some(write);
+            } else if write.conflict.is_some() || self.corruption.is_none() {
+                self.corruption = Some(write);
+            }
+        }
+        self.lost_writes = self.lost_writes.saturating_add_signed(step.lost_writes);
+        for &note in &step.notes {
+            let (count, first) = match note {
+                Note::EntriesTruncated { first, last } => (last + 1 - first, Some(first)),
+                Note::TransactionsTruncated { count, .. } | Note::RecordsTruncated { count } => (count, None),
+                _ => continue,
+            };
+            if count > self.overwritten.map_or(0, |known| known.count) {
+                self.overwritten = step.process.map(|node| Overwritten { node, count, first });
+            }
+        }
+    }
+}
+
+impl Facts<'_> {
+    fn find_lingering(self, earlier: &[Tenure], win: &Win) -> Option<Tenure> {
+        let old =
+            earlier.iter().rfind(|old| old.process != win.node && old.until.is_none_or(|until| until > win.mark.at))?;
+        let later = &self.failovers()[self.failovers().partition_point(|other| other.began <= win.mark)..];
+        let comeback = later.iter().find_map(|other| other.win.as_ref().filter(|win| win.node == old.process));
+        Some(Tenure { until: old.until.into_iter().chain(comeback.map(|win| win.mark.at)).min(), ..*old })
+    }
+
+    /// What a failover has cost so far.
+    pub fn cost(self, failover: &Failover) -> Cost {
+        let period = failover.period();
+        let next = self.failovers().get(self.failovers().partition_point(|other| other.began <= failover.began));
+        let store = next.map_or(self.sim.store().stats, |next| next.damage.store);
+        let earlier = &self.tenures()[..self.tenures().partition_point(|tenure| tenure.from <= period.from)];
+        let old = earlier.iter().rfind(|tenure| Some(tenure.process) == failover.previous);
+        let successor = failover.win.as_ref().filter(|win| Some(win.node) != failover.previous);
+        let promotion = successor.zip(self.sim.replication()).and_then(|(win, state)| {
+            state
+                .promotions
+                .iter()
+                .rfind(|one| one.winner.node == win.node && (period.from..=win.mark.at).contains(&one.at))
+                .cloned()
+        });
+        let lingering = successor.and_then(|win| self.find_lingering(earlier, win));
+        let old = lingering.as_ref().or(old);
+        let ends_tenure = |one: &&StepDown| old.is_some_and(|old| (old.process, old.until) == (one.node, Some(one.at)));
+        let overlap =
+            self.overlaps().all().iter().rfind(|overlap| overlap.from <= period.from).filter(|_| failover.is_reunion());
+        Cost {
+            corruption: failover.damage.corruption,
+            rejection: failover.damage.rejection,
+            could_not_commit: successor.is_some() && failover.damage.lacks_replicas,
+            ended_overlap: overlap.map(|overlap| overlap.length(self.sim.now())),
+            outage: self.outage_periods().total_between(period.from, period.until.unwrap_or(self.sim.now())),
+            lost_writes: failover.damage.lost_writes,
+            promotion,
+            overwritten: failover.damage.overwritten,
+            corrupting_writes: store.corrupted.saturating_sub(failover.damage.store.corrupted),
+            fenced_writes: store.rejected.saturating_sub(failover.damage.store.rejected),
+            lingering,
+            step_down: self
+                .step_downs()
+                .iter()
+                .rfind(ends_tenure)
+                .copied()
+                .filter(|_| successor.is_some() || failover.win.is_none()),
+        }
+    }
+}

@@ -1,0 +1,332 @@
+//! Remembers which fault stopped each process, cut each link and lost each message, whatever the history's capacity.
+
+use super::{Mark, Silence};
+use crate::sim::facts::Step;
+use crate::sim::faults::descriptions::FieldRef;
+use crate::sim::{
+    Action, Fault, Flight, FlightState, LossReason, MessageSelector, Micros, NetworkConfig, Node, ProcessId,
+    SettingScope, Simulation, Status, Target, Value,
+};
+use std::sync::Arc;
+
+/// Past this many lost messages or recent faults, the older half is forgotten.
+const MAX_REMEMBERED: usize = 128;
+
+/// A fault, repair or command that took effect. Roles such as `leader` are replaced by the nodes that held them.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct InjectedFault {
+    pub mark: Mark,
+    /// Its position among the history's actions.
+    pub index: usize,
+    pub action: Action,
+}
+
+impl InjectedFault {
+    pub(super) fn cuts_one_link(&self) -> bool {
+        matches!(self.action.fault, Fault::CutLink { .. })
+    }
+}
+
+/// A set of faults, in the order in which they were injected.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Faults(Vec<Arc<InjectedFault>>);
+
+impl Faults {
+    pub fn all(&self) -> &[Arc<InjectedFault>] {
+        &self.0
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(super) fn of(fault: Option<&Arc<InjectedFault>>) -> Faults {
+        Faults(Vec::from_iter(fault.cloned()))
+    }
+
+    pub(super) fn add(&mut self, fault: Option<&Arc<InjectedFault>>) {
+        if let Some(fault) = fault
+            && let Err(position) = self.0.binary_search_by_key(&fault.mark, |known| known.mark)
+        {
+            self.0.insert(position, fault.clone());
+        }
+    }
+
+    pub(super) fn merge(&mut self, other: &Faults) {
+        other.0.iter().for_each(|fault| self.add(Some(fault)));
+    }
+
+    /// The faults that `other` doesn't have.
+    pub fn without(&self, other: &Faults) -> Faults {
+        let is_new = |fault: &&Arc<InjectedFault>| other.0.iter().all(|known| known.mark != fault.mark);
+        Faults(self.0.iter().filter(is_new).cloned().collect())
+    }
+}
+
+/// The latest time that a process was stopped or a link was cut.
+#[derive(Clone, Debug)]
+struct Break {
+    from: Micros,
+    until: Option<Micros>,
+    is_pause: bool,
+    /// `None` for a random pause.
+    fault: Option<Arc<InjectedFault>>,
+    repair: Option<Arc<InjectedFault>>,
+}
+
+/// Selects directed links. A process counts as the link to itself.
+pub(super) type Links<'a> = &'a dyn Fn(ProcessId, ProcessId) -> bool;
+
+/// Checkpoints share the lists until they change.
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct FaultLog {
+    /// One entry for each of the `pairs`.
+    breaks: Arc<Vec<Option<Break>>>,
+    /// The messages that were dropped or lost at random.
+    losses: Arc<Vec<Flight>>,
+    recent: Arc<Vec<Arc<InjectedFault>>>,
+    /// The fault that the current step injected.
+    pub(super) current: Option<Arc<InjectedFault>>,
+}
+
+fn pairs(sim: &dyn Simulation) -> impl Iterator<Item = (ProcessId, ProcessId)> + use<> {
+    let topology = sim.topology();
+    let count = topology.process_count();
+    (0..count * count).map(move |index| (topology.process_at(index / count), topology.process_at(index % count)))
+}
+
+fn remember<T: Clone>(list: &mut Arc<Vec<T>>, item: T) {
+    let list = Arc::make_mut(list);
+    if list.len() == MAX_REMEMBERED {
+        list.drain(..MAX_REMEMBERED / 2);
+    }
+    list.push(item);
+}
+
+impl FaultLog {
+    pub(in crate::sim) fn record_loss(&mut self, flight: Flight) {
+        remember(&mut self.losses, flight);
+    }
+
+    pub(super) fn update(&mut self, sim: &dyn Simulation, step: &Step) {
+        self.current = injected(sim, step).map(Arc::new);
+        match &self.current {
+            Some(fault) if matches!(fault.action.fault, Fault::Deliver(_) | Fault::Hold(_) | Fault::Flush(_)) => return,
+            Some(fault) => remember(&mut self.recent, fault.clone()),
+            None if step.is_random_pause() => {}
+            None => return,
+        }
+        let breaks = Arc::make_mut(&mut self.breaks);
+        breaks.resize(sim.topology().process_count().pow(2), None);
+        for ((from, to), entry) in pairs(sim).zip(breaks) {
+            let is_broken = if from == to { !sim.node(from).is_up() } else { sim.network().is_cut(from, to) };
+            let is_pause = from == to && sim.node(from).status() == Status::Paused;
+            match entry.as_mut().filter(|known| known.until.is_none()) {
+                Some(known) if !is_broken => {
+                    known.until = Some(sim.now());
+                    known.repair = self.current.clone();
+                }
+                Some(known) if known.is_pause == is_pause => {}
+                _ if is_broken => {
+                    *entry = Some(Break {
+                        from: sim.now(),
+                        until: None,
+                        is_pause,
+                        fault: self.current.clone(),
+                        repair: None,
+                    });
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn visit(&self, sim: &dyn Simulation, links: Links, visit: &mut dyn FnMut(&Break, Option<ProcessId>)) {
+        for ((from, to), entry) in pairs(sim).zip(self.breaks.iter()) {
+            if let Some(entry) = entry.as_ref().filter(|_| links(from, to)) {
+                visit(entry, (from == to).then_some(from));
+            }
+        }
+    }
+
+    /// The faults that have broken any of the `links` at some time after `since`.
+    pub(super) fn breaking(&self, sim: &dyn Simulation, links: Links, since: Micros) -> Faults {
+        let mut faults = Faults::default();
+        self.visit(sim, links, &mut |entry, _| {
+            if entry.until.is_none_or(|until| until > since) {
+                faults.add(entry.fault.as_ref());
+            }
+        });
+        faults
+    }
+
+    /// The actions since the time `since` that have repaired any of the `links`.
+    pub(super) fn repairing(&self, sim: &dyn Simulation, links: Links, since: Micros) -> Faults {
+        let mut repairs = Faults::default();
+        self.visit(sim, links, &mut |entry, _| {
+            repairs.add(entry.repair.as_ref().filter(|_| entry.until >= Some(since)))
+        });
+        repairs
+    }
+
+    /// The faults that keep `process` from the `peers`. The latest one alone stands for each peer.
+    pub(super) fn separating(
+        &self,
+        sim: &dyn Simulation,
+        process: ProcessId,
+        peers: &dyn Fn(ProcessId) -> bool,
+    ) -> Faults {
+        let mut faults = Faults::default();
+        for peer in sim.topology().processes().filter(|&peer| peer != process && peers(peer)) {
+            let links = |from, to| [(process, peer), (peer, process), (peer, peer)].contains(&(from, to));
+            faults.add(self.breaking(sim, &links, sim.now()).0.last());
+        }
+        faults
+    }
+
+    /// The cut links between neighbors on a ring, each of which keeps heartbeats from going around. Empty elsewhere.
+    pub(super) fn breaking_ring(&self, sim: &dyn Simulation) -> Faults {
+        let ring: Vec<ProcessId> = sim.nodes_where(Node::is_up).nodes().collect();
+        let is_ring = ring.first().is_some_and(|&node| sim.inspect(node).ring.is_some());
+        let follows = |from, to| {
+            ring.iter().position(|&node| node == from).is_some_and(|index| ring[(index + 1) % ring.len()] == to)
+        };
+        let mut faults = self.breaking(sim, &|from, to| is_ring && (follows(from, to) || follows(to, from)), sim.now());
+        faults.0.retain(|fault| fault.cuts_one_link());
+        faults
+    }
+
+    /// The latest fault that passes a test.
+    pub(super) fn latest(&self, test: &dyn Fn(&Action) -> bool) -> Option<&Arc<InjectedFault>> {
+        self.recent.iter().rfind(|fault| test(&fault.action))
+    }
+
+    /// The dropped or randomly lost messages that pass a test, and the faults that lost them.
+    pub(super) fn losses(&self, sim: &dyn Simulation, test: &dyn Fn(&Flight) -> bool) -> (Vec<Flight>, Faults) {
+        let lost: Vec<Flight> = self.losses.iter().copied().filter(test).collect();
+        let mut faults = Faults::default();
+        for flight in &lost {
+            let message = flight.message;
+            let is_dropped = flight.state == FlightState::Lost(LossReason::Dropped);
+            let own_link = |from, to| (from, to) == (message.from, message.to);
+            faults.add(self.latest(&|action| match action.fault {
+                _ if action.at > flight.lost_at => false,
+                Fault::Drop(MessageSelector::One(id)) => id == message.id(),
+                Fault::Drop(MessageSelector::Matching { kind, from, to } | MessageSelector::All { kind, from, to }) => {
+                    is_dropped && sim.kernel().matches(&message, kind, from, to)
+                }
+                _ => !is_dropped && sets_loss(sim, &action.fault, &own_link),
+            }));
+        }
+        (lost, faults)
+    }
+
+    /// Why messages on the `links` failed to arrive after the time `since`. It ignores a break that began before
+    /// `settled` and still lasts, which the cluster has already worked around.
+    pub(super) fn silence(
+        &self,
+        sim: &dyn Simulation,
+        links: Links,
+        since: Micros,
+        settled: Micros,
+    ) -> (Silence, Faults) {
+        let mut silence = None;
+        let mut faults = Faults::default();
+        self.visit(sim, links, &mut |entry, process| {
+            if entry.until.map_or(entry.from >= settled, |until| until >= since) {
+                silence = process.map(Silence::Stopped).or(silence).or(Some(Silence::Cut));
+                faults.add(entry.fault.as_ref());
+            }
+        });
+        if let Some(silence) = silence {
+            return (silence, faults);
+        }
+        let (lost, faults) =
+            self.losses(sim, &|flight| flight.arrives_at >= since && links(flight.message.from, flight.message.to));
+        if !lost.is_empty() {
+            return (Silence::Lost(lost.len()), faults);
+        }
+        let network = sim.network();
+        let is_lossy =
+            |(from, to)| links(from, to) && network.link(from, to).overrides.loss.unwrap_or(network.config.loss) > 0;
+        if sim.uses_connections() && pairs(sim).any(is_lossy) {
+            return (Silence::Retransmitted, Faults::of(self.latest(&|action| sets_loss(sim, &action.fault, links))));
+        }
+        (Silence::Late, Faults::of(self.latest(&|action| changes_timing(sim, action, links, since))))
+    }
+}
+
+/// Whether any of the `links` leads from `from` to `to`, where `None` is any process.
+fn covers(sim: &dyn Simulation, links: Links, from: Option<Target>, to: Option<Target>) -> bool {
+    let fits = |end: Option<Target>, process| {
+        end.is_none_or(|end| end == Target::Process(process) || end.is_region_of(process))
+    };
+    pairs(sim).any(|(sender, receiver)| {
+        sender != receiver && links(sender, receiver) && fits(from, sender) && fits(to, receiver)
+    })
+}
+
+fn configures(sim: &dyn Simulation, fault: &Fault, links: Links) -> bool {
+    let &Fault::ConfigureLink { from, to, both, .. } = fault else { return false };
+    covers(sim, links, Some(from), Some(to)) || both && covers(sim, links, Some(to), Some(from))
+}
+
+fn sets_loss(sim: &dyn Simulation, fault: &Fault, links: Links) -> bool {
+    match *fault {
+        Fault::ChangeSetting(SettingScope::Network, key, _) => key == NetworkConfig::LOSS_KEY,
+        Fault::ConfigureLink { config, .. } => config.loss.is_some() && configures(sim, fault, links),
+        _ => false,
+    }
+}
+
+/// Whether the action has slowed the messages on the `links`, or changed the timers at their ends.
+fn changes_timing(sim: &dyn Simulation, action: &Action, links: Links, since: Micros) -> bool {
+    match action.fault {
+        Fault::Delay(MessageSelector::One(id), by) => action.at + by >= since && links(id.from, id.to),
+        Fault::Delay(MessageSelector::Matching { from, to, .. }, by) => {
+            action.at + by >= since && covers(sim, links, from, to)
+        }
+        Fault::Delay(MessageSelector::All { from, to, .. }, _) => {
+            sim.has_message_filters() && covers(sim, links, from, to)
+        }
+        Fault::ConfigureLink { config, .. } => config.latency.is_some() && configures(sim, &action.fault, links),
+        Fault::Drift(..) | Fault::SlowDisk(..) => action.target.is_some_and(|process| links(process, process)),
+        Fault::ChangeSetting(scope, _, Value::Duration(_) | Value::Range(..)) => match scope {
+            SettingScope::Node(process) => links(process, process),
+            _ => matches!(scope, SettingScope::Protocol | SettingScope::Network),
+        },
+        _ => false,
+    }
+}
+
+fn injected(sim: &dyn Simulation, step: &Step) -> Option<InjectedFault> {
+    let actions = &sim.history().actions;
+    let took_effect = |action: &&Action| step.is_action() && !step.has_failed && !action.fault.is_client_request();
+    let mut action = actions.last().filter(took_effect)?.clone();
+    action.resolve_roles(sim);
+    Some(InjectedFault { mark: Mark::now(sim), index: actions.len() - 1, action })
+}
+
+impl Action {
+    /// Replaces the roles that `target` doesn't cover, such as a link's far end, with the nodes that hold them. The
+    /// action must be the simulation's latest step.
+    pub fn resolve_roles(&mut self, sim: &dyn Simulation) {
+        let resolve = |target: &mut Target| *target = sim.resolve(*target).map_or(*target, Target::Process);
+        // A leader that steps down as it begins a transfer changes who holds the roles.
+        let has_same_roles = sim.leader() == self.target;
+        for field in self.fault.describe().fields {
+            match field.value {
+                FieldRef::Endpoints(from, to, _) => [from, to].into_iter().for_each(resolve),
+                FieldRef::Successor(Some(to)) if has_same_roles => resolve(to),
+                FieldRef::Groups(groups) => groups.iter_mut().flatten().for_each(resolve),
+                FieldRef::Messages(
+                    MessageSelector::Matching { from, to, .. } | MessageSelector::All { from, to, .. },
+                    _,
+                ) => {
+                    from.iter_mut().chain(to).for_each(resolve);
+                }
+                _ => {}
+            }
+        }
+    }
+}

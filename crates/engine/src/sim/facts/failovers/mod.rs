@@ -1,0 +1,199 @@
+//! One account of each change of leader: its cause, its detection, the failed attempts, the win and the cost.
+//!
+//! The account has the same form in every algorithm. Each protocol supplies only its [`FailoverRules`].
+
+mod attempts;
+mod cause;
+mod choice;
+mod cost;
+mod detection;
+mod fault_log;
+mod obstacle;
+mod phases;
+mod rules;
+mod suspicions;
+mod tracker;
+
+pub use attempts::{Attempt, Defeat};
+pub use cause::{Cause, Problem, Silence};
+pub use choice::{Appointment, Choice, Head, Win};
+pub(super) use cost::harmful_write;
+pub use cost::{Cost, Overwritten};
+pub use detection::{Detection, Means};
+pub use fault_log::{Faults, InjectedFault};
+pub use obstacle::{Obstacle, Stall};
+pub use phases::{Phase, PhaseKind};
+pub use rules::FailoverRules;
+pub(crate) use rules::Signal;
+pub(in crate::sim) use tracker::FailoverTracker;
+
+use super::{Candidacy, Facts, Period};
+use crate::sim::{EventId, Micros, Node, ProcessId, Simulation};
+use std::sync::Arc;
+
+/// The step in which something happened.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub struct Mark {
+    pub at: Micros,
+    /// The step's first event.
+    pub event: EventId,
+}
+
+impl Mark {
+    fn now(sim: &dyn Simulation) -> Mark {
+        Mark { at: sim.now(), event: sim.last_step().first_event }
+    }
+}
+
+/// The time from the loss of a leader until the cluster has one again. The first election is one too.
+///
+/// Where nodes form quorums, it lasts as long as the [outage](Facts::outages). Elsewhere it begins as soon as the leader
+/// is cut off, even if that node keeps working. Its parts are filled in as they happen.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Failover {
+    /// The leader that was lost. `None` in the first election.
+    pub previous: Option<ProcessId>,
+    pub began: Mark,
+    pub cause: Cause,
+    pub detection: Option<Detection>,
+    /// The periods in which no node could take over.
+    pub stalls: Vec<Stall>,
+    /// The attempts to take over, oldest first. Of very many, the middle ones are dropped.
+    pub attempts: Vec<Attempt>,
+    /// The number of failed attempts that were dropped from the list.
+    pub dropped_attempts: usize,
+    /// When the winner was chosen, if it then had to bring its followers up to date before it could lead.
+    pub chosen: Option<Mark>,
+    pub win: Option<Win>,
+    pub ended: Option<Mark>,
+    damage: cost::Damage,
+}
+
+impl Failover {
+    fn new(sim: &dyn Simulation, previous: Option<ProcessId>, cause: Cause) -> Failover {
+        Failover {
+            previous,
+            began: Mark::now(sim),
+            cause,
+            detection: None,
+            stalls: Vec::new(),
+            attempts: Vec::new(),
+            dropped_attempts: 0,
+            chosen: None,
+            win: None,
+            ended: None,
+            damage: cost::Damage::new(sim, previous),
+        }
+    }
+
+    pub fn period(&self) -> Period {
+        Period { from: self.began.at, until: self.ended.map(|mark| mark.at) }
+    }
+
+    pub fn winner(&self) -> Option<ProcessId> {
+        self.win.as_ref().map(|win| win.node)
+    }
+
+    /// What keeps every node from taking over now.
+    pub fn current_stall(&self) -> Option<&Stall> {
+        self.stalls.last().filter(|stall| stall.ended.is_none())
+    }
+
+    /// The attempts that failed, each with its defeat.
+    pub fn defeats(&self) -> impl DoubleEndedIterator<Item = (&Attempt, Mark, Defeat)> + Clone {
+        self.attempts.iter().filter_map(|attempt| attempt.defeat.map(|(mark, defeat)| (attempt, mark, defeat)))
+    }
+
+    /// When the first attempt failed, or the first stall that has ended began.
+    pub fn first_setback(&self) -> Option<Mark> {
+        let stalls = self.stalls.iter().filter(|stall| stall.ended.is_some() && !self.is_recovery());
+        stalls.map(|stall| stall.began).chain(self.defeats().map(|(_, mark, _)| mark)).min()
+    }
+
+    /// The campaign that has just lost, while the cluster waits for the next one.
+    pub fn latest_defeat(&self) -> Option<(&Attempt, Defeat)> {
+        let (attempt, mark, defeat) = self.defeats().max_by_key(|&(_, mark, _)| mark)?;
+        let is_waiting = self.win.is_none()
+            && self.leading_attempt().is_none()
+            && self.stalls.last().is_none_or(|stall| stall.began < mark);
+        (is_waiting && attempt.asks_for.is_some()).then_some((attempt, defeat))
+    }
+
+    /// The latest step that added a part to the account.
+    pub fn last_change(&self) -> Mark {
+        let parts = [
+            self.detection.map(|it| it.mark),
+            self.first_setback(),
+            self.current_stall().map(|it| it.began),
+            self.win.as_ref().map(|it| it.mark),
+            self.ended,
+        ];
+        parts.into_iter().flatten().fold(self.began, Mark::max)
+    }
+
+    /// False for a first election in which nothing went wrong.
+    pub fn is_eventful(&self) -> bool {
+        self.previous.is_some() || !self.stalls.is_empty() || self.defeats().any(|(_, _, defeat)| !defeat.is_routine())
+    }
+
+    /// Whether the old leader carried on without an election.
+    pub fn is_recovery(&self) -> bool {
+        self.win.as_ref().is_some_and(|win| matches!(win.choice, Choice::Recovered(_)))
+    }
+
+    /// Whether it decides between two leaders that have met again.
+    pub fn is_reunion(&self) -> bool {
+        matches!(self.cause.problem, Problem::Rival(_))
+    }
+
+    /// The attempt that has won, or the one with the most votes among those that still can.
+    pub fn leading_attempt(&self) -> Option<&Attempt> {
+        let open = self.attempts.iter().rev().filter(|attempt| attempt.defeat.is_none());
+        open.max_by_key(|attempt| (attempt.term, attempt.votes.len()))
+    }
+}
+
+/// # Failovers
+impl<'a> Facts<'a> {
+    /// Every failover in order, starting with the first election. Empty without a history, and in single-decree Paxos.
+    pub fn failovers(self) -> &'a [Arc<Failover>] {
+        self.kernel.facts.failovers.as_ref().map_or(&[], |tracker| &tracker.list)
+    }
+
+    /// The failover in progress, or else the last one.
+    pub fn latest_failover(self) -> Option<&'a Failover> {
+        self.failovers().last().map(Arc::as_ref)
+    }
+
+    /// The latest failover, until something else happens: a fault after the old leader's last act, or a new challenger.
+    pub fn current_failover(self) -> Option<&'a Failover> {
+        let failover = self.latest_failover()?;
+        let Some(ended) = failover.ended else { return Some(failover) };
+        let cost = self.cost(failover);
+        let writes = cost.corruption.iter().chain(&cost.rejection).map(|write| write.at);
+        let last_act =
+            writes.chain(cost.lingering.map(|old| old.until.unwrap_or(Micros::MAX))).fold(ended.at, Micros::max);
+        (self.last_fault_at() <= last_act && self.challenger().is_none()).then_some(failover)
+    }
+
+    /// A candidate whose requests are on their way to depose a working leader.
+    pub fn challenger(self) -> Option<&'a Candidacy> {
+        let win = self.latest_failover()?.win.as_ref()?;
+        let candidacy =
+            self.candidacies().recent().last().filter(|one| one.asks_for.is_some() && one.term > win.term)?;
+        attempts::can_still_win(self.sim, candidacy).then_some(candidacy)
+    }
+
+    /// When the next timer runs out on a node that could take over, and on which node.
+    pub fn next_timeout(self) -> Option<(Micros, ProcessId)> {
+        let sim = self.sim;
+        let hears_leader = |node: Node| {
+            node.known_leader().is_some_and(|it| sim.node(it).is_up() && sim.node(it).is_leader() && node.hears(it))
+        };
+        let waiting = sim.nodes().filter(|&node| obstacle::can_compete(sim, node.id()) && !node.is_leader());
+        let deadlines = waiting.filter_map(|node| {
+            Some((hears_leader(node), sim.inspect(node.id()).timer_progress?.due_at.max(sim.now()), node.id()))
+        });
+        deadlines.min().map(|(_, due_at, node)| (due_at, node))
+    }
+}

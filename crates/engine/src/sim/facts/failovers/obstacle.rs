@@ -1,0 +1,144 @@
+//! What keeps every node from taking over.
+
+use super::cause::reaches_working_server;
+use super::fault_log::{FaultLog, Faults};
+use super::{Failover, Mark};
+use crate::sim::{Exclusion, Micros, NodeSet, ProcessId, Simulation};
+
+/// A period in which no attempt to take over could succeed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Stall {
+    pub began: Mark,
+    pub ended: Option<Mark>,
+    /// The latest obstacle in this period.
+    pub obstacle: Obstacle,
+    pub faults: Faults,
+    pub repairs: Faults,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Obstacle {
+    NoneRunning,
+    /// The best-connected node reaches too few of the `total` voters, counting itself.
+    NoQuorum {
+        node: ProcessId,
+        reached: usize,
+        needed: usize,
+        total: usize,
+    },
+    /// No node reaches a majority of both the old and the new voters.
+    NoJointQuorum,
+    /// A majority is connected, but lacks the voting weight or disagrees about the membership.
+    NoValidQuorum,
+    ServiceDown,
+    /// No running node reaches the service.
+    ServiceUnreachable,
+    /// The servers that could win all vote for this one, which can't reach a quorum.
+    UnreachableFavorite(ProcessId),
+    /// The service grants no lease for this long after one has expired.
+    LockDelay(Micros),
+    /// The primary keeps running without the service, because every member answers it.
+    Failsafe,
+    /// The partition waits for one of these brokers, because any other may lack committed records.
+    Offline(NodeSet),
+    /// These replicas are running, but none of them may be promoted. The reason is that of the best one.
+    Excluded(NodeSet, Exclusion),
+    /// A replica yields to a better `rival` that can't take over.
+    Yields {
+        node: ProcessId,
+        rival: ProcessId,
+    },
+}
+
+impl Obstacle {
+    /// Its ID in the JSON summary and in the catalogs.
+    pub fn id(self) -> &'static str {
+        match self {
+            Obstacle::NoneRunning => "none_running",
+            Obstacle::NoQuorum { .. } => "no_quorum",
+            Obstacle::NoJointQuorum => "no_joint_quorum",
+            Obstacle::NoValidQuorum => "no_valid_quorum",
+            Obstacle::ServiceDown => "service_down",
+            Obstacle::ServiceUnreachable => "service_unreachable",
+            Obstacle::UnreachableFavorite(_) => "unreachable_favorite",
+            Obstacle::LockDelay(_) => "lock_delay",
+            Obstacle::Failsafe => "failsafe",
+            Obstacle::Offline(_) => "offline",
+            Obstacle::Excluded(_, Exclusion::NoFailover) => "nofailover",
+            Obstacle::Excluded(_, Exclusion::NotSynchronous) => "not_synchronous",
+            Obstacle::Excluded(_, Exclusion::Lag) => "lagging",
+            Obstacle::Excluded(_, Exclusion::NoData) => "no_data",
+            Obstacle::Excluded(_, Exclusion::NotInFailsafeList) => "unlisted",
+            Obstacle::Yields { .. } => "yields",
+        }
+    }
+
+    fn find(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
+        let own = (sim.failover_rules().obstacle)(sim, failover);
+        if own == Some(Obstacle::Failsafe) || sim.topology().nodes().any(|node| can_compete(sim, node)) {
+            return own;
+        }
+        if sim.nodes().all(|node| !node.is_up()) {
+            return Some(Obstacle::NoneRunning);
+        }
+        if sim.has_service() {
+            let is_up = sim.topology().servers().any(|server| reaches_working_server(sim, server));
+            return Some(if is_up { Obstacle::ServiceUnreachable } else { Obstacle::ServiceDown });
+        }
+        if !sim.members().outgoing_voters.is_empty() {
+            return Some(Obstacle::NoJointQuorum);
+        }
+        Obstacle::lack_of_quorum(sim, sim.members().quorum()).or(Some(Obstacle::NoValidQuorum))
+    }
+
+    /// `None` if a node reaches `needed` voters.
+    pub(crate) fn lack_of_quorum(sim: &dyn Simulation, needed: usize) -> Option<Obstacle> {
+        let voters = sim.members().voters;
+        let reach = |node| (sim.node(node).connected_nodes() & voters).len();
+        let node =
+            voters.nodes().max_by_key(|&node| (reach(node), sim.node(node).is_leader(), std::cmp::Reverse(node)))?;
+        (reach(node) < needed).then(|| Obstacle::NoQuorum { node, reached: reach(node), needed, total: voters.len() })
+    }
+}
+
+/// Whether `node` runs, and reaches the quorum or the service that it would need to take over.
+pub(super) fn can_compete(sim: &dyn Simulation, node: ProcessId) -> bool {
+    if !sim.node(node).is_up() {
+        false
+    } else if sim.has_service() {
+        reaches_working_server(sim, node)
+    } else {
+        !sim.has_node_quorums() || sim.members_of(node).may_vote(node) && sim.node(node).reaches_quorum()
+    }
+}
+
+impl Failover {
+    pub(super) fn update_stall(&mut self, sim: &dyn Simulation, log: &FaultLog) {
+        let Some(obstacle) = Obstacle::find(sim, self) else { return self.end_stall(sim, log) };
+        if let Some(stall) = self.stalls.last_mut().filter(|stall| stall.ended.is_none()) {
+            stall.obstacle = obstacle;
+            return;
+        }
+        let mut faults = match obstacle {
+            Obstacle::NoQuorum { node, .. } => log.separating(sim, node, &ProcessId::is_node),
+            _ => Faults::default(),
+        };
+        faults.add(log.current.as_ref());
+        self.stalls.push(Stall { began: Mark::now(sim), ended: None, obstacle, faults, repairs: Faults::default() });
+    }
+
+    pub(super) fn end_stall(&mut self, sim: &dyn Simulation, log: &FaultLog) {
+        let Some(stall) = self.stalls.last_mut().filter(|stall| stall.ended.is_none()) else { return };
+        stall.ended = Some(Mark::now(sim));
+        stall.repairs = match stall.obstacle {
+            // The controller learns of a repair from the broker's next heartbeat.
+            Obstacle::Offline(nodes) => {
+                log.repairing(sim, &|from, _| from.is_node() && nodes.contains(from), stall.began.at)
+            }
+            _ => Faults::of(log.current.as_ref()),
+        };
+        if stall.began.at == sim.now() {
+            self.stalls.pop();
+        }
+    }
+}

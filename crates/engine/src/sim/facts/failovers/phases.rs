@@ -1,0 +1,134 @@
+//! Where the time of a failover went.
+
+use super::{Failover, Mark};
+use crate::sim::facts::Facts;
+use crate::sim::{Micros, sort_by_key};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Phase {
+    pub kind: PhaseKind,
+    pub from: Micros,
+    pub until: Micros,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PhaseKind {
+    /// An old leader still worked, so this isn't part of the outage.
+    StillLeading,
+    /// No process had noticed yet.
+    Detection,
+    /// No node could take over.
+    Blocked,
+    FailedAttempt,
+    /// The wait for the next attempt.
+    Retry,
+    /// The attempt that won or is in progress, until the cluster works again.
+    Election,
+    /// The chosen node brought its followers up to date.
+    Synchronization,
+}
+
+impl PhaseKind {
+    /// Its ID in the JSON summary and in the catalogs.
+    pub fn id(self) -> &'static str {
+        match self {
+            PhaseKind::StillLeading => "still_leading",
+            PhaseKind::Detection => "detection",
+            PhaseKind::Blocked => "blocked",
+            PhaseKind::FailedAttempt => "failed_attempt",
+            PhaseKind::Retry => "retry",
+            PhaseKind::Election => "election",
+            PhaseKind::Synchronization => "synchronization",
+        }
+    }
+}
+
+/// With more phases than this, the failed attempts include the waits between them.
+const MAX_PHASES: usize = 7;
+
+impl Failover {
+    /// When the election that the candidates share began, or began again.
+    pub(super) fn election_start(&self) -> Option<Mark> {
+        let last_defeat = self.defeats().map(|(_, mark, _)| mark).max();
+        Some(self.detection?.mark).max(last_defeat).max(self.stalls.last().and_then(|stall| stall.ended))
+    }
+}
+
+impl Facts<'_> {
+    /// Divides a failover into phases without gaps, up to now if it hasn't ended. If it has an outage, the phases other than
+    /// [`PhaseKind::StillLeading`] add up to that.
+    pub fn phases(self, failover: &Failover) -> Vec<Phase> {
+        let from = failover.began.at;
+        let until = failover.period().until.unwrap_or(self.sim.now());
+        let spans = self.spans(failover, until);
+        let mut times = vec![from, until];
+        times.extend(spans.iter().flat_map(|span| [span.from, span.until]).map(|time| time.clamp(from, until)));
+        sort_by_key(&mut times, |&time| time);
+        times.dedup();
+        let kind_at = |time| {
+            spans.iter().find(|span| (span.from..span.until).contains(&time)).map_or(PhaseKind::Retry, |span| span.kind)
+        };
+        let mut phases: Vec<Phase> =
+            times.windows(2).map(|pair| Phase { kind: kind_at(pair[0]), from: pair[0], until: pair[1] }).collect();
+        join_equal(&mut phases);
+        if phases.len() > MAX_PHASES {
+            for index in 1..phases.len() - 1 {
+                if (phases[index].kind, phases[index + 1].kind) == (PhaseKind::Retry, PhaseKind::FailedAttempt) {
+                    phases[index].kind = PhaseKind::FailedAttempt;
+                }
+            }
+            join_equal(&mut phases);
+        }
+        phases
+    }
+
+    /// The parts of a failover that ends at `end`. Where they overlap, the first one counts.
+    fn spans(self, failover: &Failover, end: Micros) -> Vec<Phase> {
+        let mut spans = Vec::new();
+        let mut add = |kind, from, until| spans.push(Phase { kind, from, until });
+        let outages = self.outage_periods().all();
+        let mut working_since = None;
+        for outage in
+            &outages[outages.partition_point(|outage| outage.until.is_some_and(|until| until <= failover.began.at))..]
+        {
+            if outage.from >= end {
+                break;
+            }
+            if outage.until != Some(outage.from) {
+                add(PhaseKind::StillLeading, working_since.unwrap_or(0), outage.from);
+                working_since = Some(outage.until.unwrap_or(end));
+            }
+        }
+        add(PhaseKind::StillLeading, working_since.unwrap_or(end), end);
+        for stall in &failover.stalls {
+            add(PhaseKind::Blocked, stall.began.at, stall.ended.map_or(end, |mark| mark.at));
+        }
+        add(PhaseKind::Detection, 0, failover.detection.map_or(end, |detection| detection.mark.at));
+        add(PhaseKind::Synchronization, failover.chosen.map_or(end, |mark| mark.at), end);
+        let counts_votes = failover.attempts.iter().any(|attempt| attempt.asks_for.is_some());
+        let start = if counts_votes {
+            failover.leading_attempt().map(|attempt| attempt.began)
+        } else {
+            failover.election_start()
+        };
+        if let Some(start) = start.or(failover.win.as_ref().map(|win| win.mark)).filter(|_| !failover.is_recovery()) {
+            add(PhaseKind::Election, start.at, end);
+        }
+        for attempt in &failover.attempts {
+            match attempt.defeat {
+                Some((mark, _)) => add(PhaseKind::FailedAttempt, attempt.began.at, mark.at),
+                None => add(PhaseKind::Election, attempt.began.at, end),
+            }
+        }
+        spans
+    }
+}
+
+fn join_equal(phases: &mut Vec<Phase>) {
+    phases.dedup_by(|next, phase| {
+        if next.kind == phase.kind {
+            phase.until = next.until;
+        }
+        next.kind == phase.kind
+    });
+}

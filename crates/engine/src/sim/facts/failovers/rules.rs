@@ -1,0 +1,61 @@
+//! The parts of a failover that differ between protocols.
+
+use super::{Choice, Failover, Means, Obstacle};
+use crate::sim::facts::Step;
+use crate::sim::{Micros, ProcessId, SECOND, Simulation};
+
+/// How a protocol detects a lost leader and chooses the next one. The default suits nodes that time out and vote.
+#[derive(Clone, Copy)]
+pub struct FailoverRules {
+    /// For how long a leader can be silent before it is suspected.
+    pub timeout: Micros,
+    /// The IDs of the settings that make up that timeout, and that must keep their proportions.
+    pub timeout_settings: &'static [&'static str],
+    /// Whether a leader that has been replaced still acknowledges writes on its own.
+    pub commits_alone: bool,
+    /// Whether each candidacy wins or loses by its own votes. Otherwise, the candidates share one election.
+    pub(crate) counts_votes: bool,
+    /// What the step means for a failover, beyond the changes of role that every protocol reports.
+    pub(crate) signal: fn(&dyn Simulation, &Step) -> Option<Signal>,
+    /// How the service came to take this node off its record in the step, unless a signal says so.
+    pub(crate) dismissal: fn(&dyn Simulation, &Step, ProcessId) -> Option<Means>,
+    /// Why this node has just won, unless its votes or a [`Signal::Chose`] say so.
+    pub(crate) choice: fn(&dyn Simulation, &Failover, ProcessId) -> Option<Choice>,
+    /// Why no node can take over, although a quorum or the service is within reach.
+    pub(crate) obstacle: fn(&dyn Simulation, &Failover) -> Option<Obstacle>,
+}
+
+impl Default for FailoverRules {
+    fn default() -> FailoverRules {
+        FailoverRules::voting(SECOND, &["election_timeout"])
+    }
+}
+
+impl FailoverRules {
+    pub(crate) fn voting(timeout: Micros, timeout_settings: &'static [&'static str]) -> FailoverRules {
+        FailoverRules {
+            timeout,
+            timeout_settings,
+            commits_alone: false,
+            counts_votes: true,
+            signal: |_, _| None,
+            dismissal: |_, _, _| None,
+            choice: |_, _, _| None,
+            obstacle: |_, _| None,
+        }
+    }
+
+    /// The base for a protocol in which a leader needs no votes, either to win or to work.
+    pub(crate) fn without_votes(timeout: Micros, timeout_settings: &'static [&'static str]) -> FailoverRules {
+        FailoverRules { commits_alone: true, counts_votes: false, ..FailoverRules::voting(timeout, timeout_settings) }
+    }
+}
+
+pub(crate) enum Signal {
+    /// The process has concluded that the leader on the service's record is gone.
+    Detected(Means),
+    /// The process has chosen this node. It may have detected the old leader's loss in the same step.
+    Chose(ProcessId, Choice, Option<Means>),
+    /// The process has given up on the shared election, and starts it again.
+    Restarted,
+}

@@ -1,0 +1,22 @@
+//! The rows of `run --text` about a replicated database.
+
+use super::Row;
+use conclave_engine::sim::{Exclusion, Promotion, Simulation};
+use conclave_text::headline::describe_replication;
+
+/// Empty unless the nodes are a database.
+pub(super) fn database_rows(sim: &dyn Simulation) -> Vec<Row> {
+    let Some(state) = sim.replication() else { return Vec::new() };
+    let losses = if state.replicas.iter().all(|replica| replica.exclusion == Some(Exclusion::NoData)) {
+        "all were lost, because every disk was wiped"
+    } else if state.promotions.iter().any(|promotion| promotion.lost_bytes > 0) {
+        "some were lost in a failover"
+    } else if state.promotions.iter().any(Promotion::loses_writes) {
+        "any that a replaced primary didn't replicate are lost"
+    } else {
+        "none lost"
+    };
+    let mut rows = Vec::from_iter(describe_replication(sim).map(|text| ("Replication", text)));
+    rows.push(("Acknowledged writes", losses.into()));
+    rows
+}

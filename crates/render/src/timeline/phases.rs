@@ -1,0 +1,177 @@
+//! Shows on the slim timeline where the time of the latest failover went.
+
+use super::display_list::{Color, DisplayList, Paint, PathBuilder, Shape, Text};
+use super::draw::TimelineScene;
+use super::lane_source::LaneSource;
+use super::lanes::is_leader;
+use crate::anchor::Anchor;
+use crate::picture::Font;
+use conclave_engine::playback::timeline::{LaneState, PlayedFailover};
+use conclave_engine::sim::Micros;
+use conclave_engine::sim::facts::failovers::{Failover, Phase, PhaseKind};
+use conclave_text::failover::{describe_phase, phase_name};
+use conclave_text::{format_duration, printed_span, t, with_names};
+
+/// The share of the track that the latest failover gets at least.
+const FAILOVER_SHARE: f64 = 0.62;
+/// The share that the time before it and the time after it each keep at least.
+const MIN_SIDE_SHARE: f64 = 0.14;
+/// The width that a phase needs for its label.
+const MIN_PHASE_REM: f64 = 5.5;
+/// A narrower track has no room for labels, and keeps an even scale.
+const MIN_TRACK_REM: f64 = 18.0;
+const LABEL_REM: f64 = 0.75;
+
+/// A scale for a run of `length` on which the failover is wide enough to read. See `TimelineLayout::knots`.
+/// `expected` is how long the failover is likely to take, in case it is still in progress.
+pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros, track_rem: f64) -> Vec<(f64, f64)> {
+    let period = played.failover.period();
+    let from = period.from as f64;
+    let until = period.until.unwrap_or(length.max(period.from + expected)) as f64;
+    if track_rem < MIN_TRACK_REM || until <= from {
+        return Vec::new();
+    }
+    let length = (length as f64).max(until + (until - from) / 4.0);
+    let sides = 1.0 - FAILOVER_SHARE;
+    let mut share = if period.from == 0 {
+        0.0
+    } else {
+        (sides * from / (from + length - until)).clamp(MIN_SIDE_SHARE, sides - MIN_SIDE_SHARE)
+    };
+    let mut knots = vec![(0.0, 0.0), (from, share)];
+    if period.until.is_none() {
+        knots.push((until, share + FAILOVER_SHARE));
+    } else {
+        let count = played.phases.len() as f64;
+        let least = (MIN_PHASE_REM / track_rem).min(0.8 * FAILOVER_SHARE / count);
+        for phase in &played.phases {
+            share += least + (FAILOVER_SHARE - count * least) * (phase.until - phase.from) as f64 / (until - from);
+            knots.push((phase.until as f64, share));
+        }
+    }
+    knots.push((length, 1.0));
+    knots.dedup();
+    knots
+}
+
+/// Draws the phases over the leaders' bars in `list`.
+pub(super) fn draw_phases(scene: &TimelineScene<'_>, played: &PlayedFailover, list: &mut DisplayList) {
+    let Some(last) = played.phases.last() else { return };
+    let left = scene.layout.x(played.failover.began.at as f64);
+    let right = scene.layout.x(last.until as f64);
+    move_labels_aside(scene, left, right, list);
+    for &phase in &played.phases {
+        draw_phase(scene, &played.failover, phase, list);
+    }
+    if let Some(label) = lingering_label(scene, &played.failover, right) {
+        list.text(label);
+    }
+}
+
+fn text_width(scene: &TimelineScene<'_>, text: &str) -> f64 {
+    Font::bold(LABEL_REM * scene.layout.rem).width(text)
+}
+
+fn move_labels_aside(scene: &TimelineScene<'_>, left: f64, right: f64, list: &mut DisplayList) {
+    let padding = 0.4 * scene.layout.rem;
+    list.shapes.retain_mut(|shape| {
+        let Shape::Text(label) = shape else { return true };
+        let width = text_width(scene, &label.text);
+        if label.at.0 < left + padding {
+            return label.at.0 + width < left;
+        }
+        label.at.0 = label.at.0.max(right + padding);
+        label.at.0 + width < scene.known_x()
+    });
+}
+
+fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let left = layout.x(phase.from as f64);
+    let width = layout.x(phase.until as f64) - left;
+    let winner = failover
+        .win
+        .as_ref()
+        .and_then(|win| scene.index.lanes.within(scene.sim.topology().slot(win.node), win.mark.at, win.mark.at).last());
+    let (color, opacity) = match phase.kind {
+        PhaseKind::Election | PhaseKind::Synchronization => {
+            (Color::for_term(winner.and_then(|span| span.term.or(span.tenure)).map(|term| term.number)), 30)
+        }
+        PhaseKind::FailedAttempt | PhaseKind::Blocked => (Color::Muted, 40),
+        PhaseKind::StillLeading | PhaseKind::Detection | PhaseKind::Retry => (Color::Muted, 18),
+    };
+    for (color, opacity, inset) in [(Color::Sheet, 100, 0.0), (color, opacity, (width / 4.0).min(1.0))] {
+        let mut block = PathBuilder::default();
+        block.rect(left + inset, layout.top(), width - 2.0 * inset, layout.lane_height());
+        list.path(color, Paint::Fill, opacity, block);
+    }
+    let duration = format_duration(printed_span(phase.from, phase.until));
+    let name = phase_name(scene.sim, failover, phase.kind).to_owned();
+    let versions = [vec![describe_phase(scene.sim, failover, phase)], vec![name, duration.clone()], vec![duration]];
+    let size = LABEL_REM * layout.rem;
+    let fits = |lines: &Vec<String>| {
+        lines.len() as f64 * size < layout.lane_height()
+            && lines.iter().all(|line| text_width(scene, line) + 4.0 < width)
+    };
+    let lines = versions.into_iter().find(fits).unwrap_or_default();
+    let mut y = layout.y(0) + (0.88 - 0.53 * lines.len() as f64) * size;
+    for text in lines {
+        list.text(Text {
+            text,
+            at: (left + width / 2.0, y),
+            anchor: Anchor::Middle,
+            size,
+            bold: true,
+            color: Color::Primary,
+        });
+        y += 1.06 * size;
+    }
+}
+
+/// Labels the part of the old leader's bar that outlasts the failover, which ends at `x`.
+fn lingering_label(scene: &TimelineScene<'_>, failover: &Failover, x: f64) -> Option<Text> {
+    let layout = scene.layout;
+    let node = failover.previous.filter(|&node| Some(node) != failover.winner())?;
+    let spans = scene.index.lanes.within(scene.sim.topology().slot(node), failover.ended?.at, scene.latest);
+    let span = spans.first().filter(|span| span.state == LaneState::Leader)?;
+    let end = spans.iter().find(|span| !is_leader(span)).map_or(scene.known_x(), |span| layout.x(span.at as f64));
+    let size = LABEL_REM * layout.rem;
+    let at = (x + 0.4 * layout.rem, layout.top() + layout.lane_height() / 4.0 + 0.36 * size);
+    let versions =
+        [t!("failover-lingering", node), t!("failover-lingering-short", node)].map(|text| with_names(scene.sim, text));
+    let text = versions.into_iter().find(|text| at.0 + text_width(scene, text) < end)?;
+    let color = Color::for_term(span.term.or(span.tenure).map(|term| term.number)).text();
+    Some(Text { text, at, anchor: Anchor::Start, size, bold: true, color })
+}
+
+/// Puts the number of each of the story's rows at its moment.
+pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, list: &mut DisplayList) {
+    let layout = scene.layout;
+    let radius = 0.47 * layout.rem;
+    let size = LABEL_REM * layout.rem;
+    let marks = [
+        Some(failover.began),
+        failover.detection.map(|it| it.mark),
+        failover.first_setback(),
+        failover.win.as_ref().map(|it| it.mark),
+    ];
+    let mut taken: Vec<f64> = Vec::new();
+    for (number, mark) in (1..).zip(marks.into_iter().flatten()) {
+        let mut x = layout.x(mark.max(failover.began).at as f64).max(radius);
+        while taken.iter().any(|other| (other - x).abs() < 2.0 * radius) {
+            x += 1.0;
+        }
+        taken.push(x);
+        let mut disc = PathBuilder::default();
+        disc.circle((x, radius), radius);
+        list.fill(Color::Primary, disc);
+        list.text(Text {
+            text: format!("{number}"),
+            at: (x, radius + 0.35 * size),
+            anchor: Anchor::Middle,
+            size,
+            bold: true,
+            color: Color::OnPrimary,
+        });
+    }
+}

@@ -1,0 +1,65 @@
+//! The row that says what broke.
+
+use super::{Row, RowKind, Teller};
+use crate::formatting::format_node_set;
+use crate::lookup::sentence_case;
+use crate::t;
+use conclave_engine::sim::facts::failovers::{Problem, Silence};
+
+impl Teller<'_> {
+    pub(super) fn cause(&self) -> Row {
+        let title = self.name_faults(&self.failover.cause.faults).unwrap_or_else(|| self.title_without_faults());
+        Row::new(RowKind::Cause, Some(self.failover.began), title, vec![sentence_case(&self.describe_problem())])
+    }
+
+    fn title_without_faults(&self) -> String {
+        let leader = self.old_leader();
+        match self.failover.cause.problem {
+            Problem::Startup => t!("failover-started").into(),
+            Problem::Paused => t!("failover-random-pause", node = leader),
+            Problem::Unheard(_, silence) | Problem::Unanswered(silence) => match silence {
+                Silence::Stopped(node) => t!("failover-random-pause", node),
+                Silence::Lost(_) | Silence::Retransmitted => t!("failover-packet-loss").into(),
+                Silence::Late | Silence::Cut => t!("failover-false-alarm").into(),
+            },
+            _ => t!("failover-lost-place", leader),
+        }
+    }
+
+    fn describe_problem(&self) -> String {
+        let leader = self.old_leader();
+        let service = self.service;
+        match self.failover.cause.problem {
+            Problem::Startup => t!("failover-problem-startup").into(),
+            Problem::Crashed => t!("failover-problem-crashed", service),
+            Problem::Paused => t!("failover-problem-paused", service),
+            Problem::Frozen => t!("failover-problem-frozen").into(),
+            Problem::NoQuorum { reached, total } => t!("failover-problem-no-quorum", leader, reached, total),
+            Problem::CutOff(nodes) => t!("failover-problem-cut-off", leader, nodes = format_node_set(nodes)),
+            Problem::NoService => t!("failover-problem-no-service", leader, service),
+            Problem::Rival(rival) => t!("failover-problem-rival", leader, rival),
+            Problem::Handover => t!("failover-problem-handover").into(),
+            Problem::Reconfigured => t!("failover-problem-reconfigured", leader),
+            Problem::Forced(_) => t!("failover-problem-forced", leader),
+            Problem::Joined(node) => t!("failover-problem-joined", leader, node),
+            Problem::Returned(node) => t!("failover-problem-returned", leader, node),
+            Problem::Unheard(process, silence) => {
+                t!("failover-problem-unheard", leader, node = self.name(process), why = describe_silence(silence))
+            }
+            Problem::Unanswered(silence) => t!("failover-problem-unanswered", leader, why = describe_silence(silence)),
+            Problem::Outdated(node) => t!("failover-problem-outdated", node),
+            Problem::NotPreferred => t!("failover-problem-not-preferred", leader),
+            Problem::SteppedDown(_) | Problem::Displaced => t!("failover-problem-unknown", leader),
+        }
+    }
+}
+
+fn describe_silence(silence: Silence) -> String {
+    match silence {
+        Silence::Cut => t!("failover-silence-cut").into(),
+        Silence::Stopped(node) => t!("failover-silence-stopped", node),
+        Silence::Lost(count) => t!("failover-silence-lost", count),
+        Silence::Retransmitted => t!("failover-silence-retransmitted").into(),
+        Silence::Late => t!("failover-silence-late").into(),
+    }
+}

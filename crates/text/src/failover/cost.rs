@@ -1,0 +1,114 @@
+//! The row that says what a failover cost. The gravest fact is its title.
+
+use super::{Row, RowKind, Teller};
+use crate::formatting::{format_bytes, format_duration, printed_span};
+use crate::step_down::describe_cause;
+use crate::store_damage::{describe_damage, describe_rejection};
+use crate::t;
+use conclave_engine::sim::facts::failovers::{Cost, PhaseKind};
+
+impl Teller<'_> {
+    pub(super) fn cost(&self) -> Option<Row> {
+        let cost = self.sim.facts().cost(self.failover);
+        let mut facts = self.describe_losses(&cost);
+        if cost.corrupting_writes > 0 {
+            facts.push(t!("failover-cost-corrupted").into());
+            facts.extend(cost.corruption.iter().flat_map(|write| describe_damage(self.sim, write)));
+        }
+        let is_split = cost.lingering.is_some_and(|old| old.until.is_none()) && self.sim.facts().has_split_brain();
+        let is_alarming = !facts.is_empty() || is_split;
+        let mark = self.failover.ended.or(is_alarming.then_some(self.failover.began))?;
+        if let Some(write) = cost.rejection.filter(|_| !is_alarming) {
+            facts.push(t!("failover-cost-fenced").into());
+            facts.extend(describe_rejection(self.words, self.sim, &write));
+        }
+        if is_split {
+            facts.push(t!("failover-cost-split-brain").into());
+        }
+        facts.extend(self.describe_outage(&cost));
+        if facts.is_empty() {
+            facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
+        }
+        facts.extend(cost.overwritten.map(|entries| match entries.first {
+            Some(first) => t!(
+                "failover-cost-overwritten",
+                node = entries.node,
+                count = entries.count,
+                first,
+                last = first + entries.count - 1
+            ),
+            None => t!("failover-cost-discarded", node = entries.node, count = entries.count),
+        }));
+        facts.extend(self.describe_old_leader(&cost));
+        if let Some(promotion) = cost.promotion.filter(|promotion| !promotion.loses_writes()) {
+            facts.push(t!("failover-cost-nothing-lost", synchronous = promotion.winner.is_synchronous));
+        }
+        let title = facts.remove(0).trim_end_matches('.').to_owned();
+        Some(Row { is_alarming, ..Row::new(RowKind::Cost, Some(mark), title, facts) })
+    }
+
+    fn describe_losses(&self, cost: &Cost) -> Vec<String> {
+        let mut facts = Vec::new();
+        if cost.lost_writes > 0 {
+            facts.push(t!("headline-acknowledged-writes-lost", count = cost.lost_writes));
+        }
+        if let Some(promotion) = cost.promotion.as_ref().filter(|promotion| promotion.loses_writes()) {
+            let node = promotion.winner.node;
+            facts.push(t!("failover-cost-lost").into());
+            if promotion.unreplicated > 0 {
+                facts.push(t!(
+                    "failover-cost-unreplicated",
+                    node,
+                    leader = promotion.previous,
+                    time = format_duration(promotion.unreplicated)
+                ));
+            }
+            if promotion.lost_bytes > 0 {
+                facts.push(t!("failover-cost-lag", node, lag = format_bytes(promotion.lost_bytes)));
+            }
+        }
+        facts
+    }
+
+    fn describe_outage(&self, cost: &Cost) -> Option<String> {
+        let ended = self.failover.ended?;
+        let phases = self.sim.facts().phases(self.failover);
+        let outage = phases.iter().filter(|phase| phase.kind != PhaseKind::StillLeading);
+        // Round as the phases do, so that the printed figures add up.
+        let time = format_duration(outage.map(|phase| printed_span(phase.from, phase.until)).sum());
+        if cost.outage > 0 {
+            Some(t!("failover-cost-outage", time, has_quorums = self.sim.has_node_quorums()))
+        } else {
+            cost.could_not_commit.then(|| t!("failover-cost-outage", time = self.time_until(ended), has_quorums = true))
+        }
+    }
+
+    /// For how long there were two leaders, once that is over.
+    fn describe_overlap(&self, cost: &Cost) -> Option<String> {
+        let lingered = || Some(printed_span(self.failover.win.as_ref()?.mark.at, cost.lingering?.until?));
+        cost.ended_overlap.or_else(lingered).map(|time| t!("failover-cost-overlap", time = format_duration(time)))
+    }
+
+    fn describe_old_leader(&self, cost: &Cost) -> Option<String> {
+        if cost.ended_overlap.is_some() {
+            return self.describe_overlap(cost).filter(|_| cost.outage > 0);
+        }
+        let leader = cost.lingering.map(|old| old.process).or(self.failover.previous)?;
+        let reason = cost.step_down.map(|step_down| describe_cause(self.words, self.sim, step_down.cause));
+        let Some(tenure) = cost.lingering else {
+            let is_told = self.failover.detection.is_some_and(|detection| detection.process == leader);
+            return reason.filter(|_| !is_told).map(|reason| t!("headline-stepped-down", node = leader, reason));
+        };
+        let Some(until) = tenure.until else {
+            let state = match self.sim.node(leader) {
+                node if !node.is_working() => "paused",
+                _ if self.sim.facts().can_write(leader) => "writing",
+                _ if self.sim.has_workload() && self.sim.is_store_fenced() && !self.sim.has_node_quorums() => "fenced",
+                _ => "powerless",
+            };
+            return Some(t!("failover-cost-lingers", leader, state));
+        };
+        let time = format_duration(printed_span(self.failover.win.as_ref()?.mark.at, until));
+        reason.map(|reason| t!("failover-cost-lingered", leader, time, reason))
+    }
+}

@@ -1,0 +1,102 @@
+//! Names several faults in one clause.
+
+use super::Teller;
+use crate::action_text::describe_fault;
+use crate::formatting::{format_list, format_node_set};
+use crate::t;
+use conclave_engine::sim::facts::failovers::Faults;
+use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, NodeSet, Target};
+
+/// More kinds of fault than this are only counted. Details lists them.
+const MAX_CLAUSES: usize = 3;
+
+impl Teller<'_> {
+    /// Such as "You crashed N2 and paused N3 and N4", without a period. `None` if there are no faults.
+    pub(super) fn name_faults(&self, faults: &Faults) -> Option<String> {
+        let mut parts = Vec::new();
+        for initiator in [Initiator::Script, Initiator::User] {
+            let actions: Vec<&Action> =
+                faults.all().iter().map(|fault| &fault.action).filter(|it| it.initiator == initiator).collect();
+            let clauses: Vec<String> =
+                actions.chunk_by(|a, b| share_clause(a, b)).map(|group| self.clause(group)).collect();
+            let did = match clauses.len() {
+                0 => continue,
+                1..=MAX_CLAUSES => format_list(&clauses),
+                _ => t!("failover-many-faults", count = actions.len()),
+            };
+            parts.push(t!("failover-faults", by_user = initiator == Initiator::User, is_first = parts.is_empty(), did));
+        }
+        (!parts.is_empty()).then(|| parts.join(", "))
+    }
+
+    /// The faults that the cause doesn't name already.
+    pub(super) fn name_later_faults(&self, faults: &Faults) -> Option<String> {
+        self.name_faults(&faults.without(&self.failover.cause.faults))
+    }
+
+    pub(super) fn clause(&self, actions: &[&Action]) -> String {
+        let action = actions[0];
+        if has_only_target(action) {
+            let names: Vec<String> = actions
+                .iter()
+                .filter_map(|action| action.target)
+                .map(|process| match process {
+                    _ if Some(process) == self.failover.previous && !matches!(action.fault, Fault::Restart(_)) => {
+                        t!("failover-the-leader", node = process, service = self.service)
+                    }
+                    _ if self.sim.topology().servers == 1 && !process.is_node() => {
+                        t!("failover-service-object", service = self.service)
+                    }
+                    _ => process.to_string(),
+                })
+                .collect();
+            return self.words.sentence("action", action.fault.id(), |_| Some(format_list(&names)));
+        }
+        match &action.fault {
+            Fault::Drop(_) if actions.len() > 1 => t!("failover-dropped-messages", count = actions.len()),
+            Fault::CutLink { .. } if actions.len() > 1 => t!("failover-cut-links", count = actions.len()),
+            Fault::Partition(groups) if groups.len() > 2 => t!("failover-split-network", count = groups.len()),
+            Fault::Partition(groups) if let Some(nodes) = self.smaller_side(groups) => {
+                let region = self.sim.labels().region_with(nodes).map(|region| region.name.clone());
+                t!("failover-cut-off", nodes = region.unwrap_or_else(|| format_node_set(nodes)))
+            }
+            fault => describe_fault(self.words, self.sim, fault, action.target.map(Target::Process)),
+        }
+    }
+
+    /// The nodes that a partition in two separates from the service, or else from most other nodes.
+    fn smaller_side(&self, groups: &[Vec<Target>]) -> Option<NodeSet> {
+        let mut second = NodeSet::default();
+        let mut servers = 0;
+        for &target in groups.get(1)? {
+            match target {
+                Target::Region(nodes) => second = second | nodes,
+                Target::Process(process) if process.is_node() => second = second | process.into(),
+                Target::Process(process) => servers += u8::from(process.number() > 0),
+                _ => return None,
+            }
+        }
+        let topology = self.sim.topology();
+        let first = NodeSet::up_to(topology.nodes) - second;
+        let is_first = match self.failover.previous.filter(|_| self.sim.has_service()) {
+            Some(leader) if self.sim.service_quorum().is_some() => first.contains(leader),
+            _ if self.sim.has_service() => 2 * servers > topology.servers,
+            _ => first.len() < second.len(),
+        };
+        Some(if is_first { first } else { second }).filter(|nodes| !nodes.is_empty())
+    }
+}
+
+fn has_only_target(action: &Action) -> bool {
+    let is_simple = matches!(
+        action.fault,
+        Fault::Crash(_) | Fault::Pause(_) | Fault::Isolate(_) | Fault::Restart(_) | Fault::Resume(..)
+    );
+    is_simple && action.target.is_some()
+}
+
+fn share_clause(a: &Action, b: &Action) -> bool {
+    let is_countable =
+        |action: &Action| matches!(action.fault, Fault::CutLink { .. } | Fault::Drop(MessageSelector::One(_)));
+    a.fault.id() == b.fault.id() && [a, b].into_iter().all(|action| has_only_target(action) || is_countable(action))
+}

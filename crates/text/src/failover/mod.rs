@@ -1,0 +1,169 @@
+//! Tells a [`Failover`] in the same rows for every algorithm. The story, Details, screen readers and reports all use them.
+
+mod cause;
+mod cost;
+mod detection;
+mod faults;
+mod phases;
+mod setbacks;
+mod win;
+
+pub use phases::{TimeSpent, describe_phase, phase_name};
+
+use crate::formatting::{format_duration, join_sentences, printed_span};
+use crate::lookup::Words;
+use crate::names::Names;
+use crate::t;
+use conclave_engine::sim::facts::failovers::{Choice, Failover, Mark};
+use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RowKind {
+    Cause,
+    Detection,
+    Setbacks,
+    Win,
+    /// What is missing for a failover to finish. It takes the place of the win.
+    Missing,
+    Cost,
+}
+
+impl RowKind {
+    /// The question that the row answers, such as "Who noticed".
+    pub fn label(self) -> &'static str {
+        match self {
+            RowKind::Cause => t!("failover-label-cause"),
+            RowKind::Detection => t!("failover-label-detection"),
+            RowKind::Setbacks => t!("failover-label-setbacks"),
+            RowKind::Win => t!("failover-label-win"),
+            RowKind::Missing => t!("failover-label-missing"),
+            RowKind::Cost => t!("failover-label-cost"),
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Row {
+    pub kind: RowKind,
+    /// The step that the row is about. `None` while the row only says what the cluster is waiting for.
+    pub mark: Option<Mark>,
+    pub title: String,
+    /// At most two sentences.
+    pub text: String,
+    /// The facts that didn't fit, for Details.
+    pub more: Vec<String>,
+    /// Whether data was lost or damaged, or can be at any moment.
+    pub is_alarming: bool,
+}
+
+impl Row {
+    /// Shows the first two `sentences` that aren't empty.
+    fn new(kind: RowKind, mark: Option<Mark>, title: String, mut sentences: Vec<String>) -> Row {
+        sentences.retain(|sentence| !sentence.is_empty());
+        let more = sentences.split_off(sentences.len().min(2));
+        Row { kind, mark, title, text: join_sentences(&sentences), more, is_alarming: false }
+    }
+
+    /// Everything that the row has to say, as running text.
+    pub fn with_details(&self) -> String {
+        join_sentences(&[self.in_full(), self.more.join(" ")])
+    }
+
+    /// The title and the text, as running text.
+    pub fn in_full(&self) -> String {
+        join_sentences(&[format!("{}.", self.title), self.text.clone()])
+    }
+}
+
+/// A failover in words.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Account {
+    /// Such as "N3 took over after 880 ms". `None` until the failover has ended.
+    pub outcome: Option<String>,
+    pub rows: Vec<Row>,
+    /// Where the time went. Empty until there is a winner.
+    pub phases: Vec<TimeSpent>,
+}
+
+impl Account {
+    /// The phases as running text.
+    pub fn describe_phases(&self) -> String {
+        join_sentences(&self.phases.iter().map(|phase| format!("{}.", phase.text)).collect::<Vec<_>>())
+    }
+
+    pub fn row(&self, kind: RowKind) -> Option<&Row> {
+        self.rows.iter().find(|row| row.kind == kind)
+    }
+}
+
+/// Tells one of the failovers of `sim`, with the scenario's names.
+pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account {
+    let teller = Teller { words, sim, failover, service: service_kind(sim) };
+    let names = Names::from_sim(sim);
+    let rows =
+        [Some(teller.cause()), teller.detection(), teller.setbacks(), teller.win(), teller.cost(), teller.missing()];
+    let mut rows: Vec<Row> = rows.into_iter().flatten().collect();
+    for row in &mut rows {
+        for text in [&mut row.title, &mut row.text].into_iter().chain(&mut row.more) {
+            *text = names.apply(std::mem::take(text));
+        }
+    }
+    let phases = failover.winner().map(|_| sim.facts().phases(failover)).unwrap_or_default();
+    Account {
+        outcome: teller.outcome().map(|outcome| names.apply(outcome)),
+        rows,
+        phases: phases.into_iter().map(|phase| TimeSpent::new(sim, failover, phase)).collect(),
+    }
+}
+
+/// The catalogs' selector for what keeps track of the leader.
+fn service_kind(sim: &dyn Simulation) -> &'static str {
+    match sim.service_record() {
+        None => "none",
+        Some(CoordinationState::Lease { .. }) if sim.replication().is_some() => "database",
+        Some(CoordinationState::Lease { .. }) => "lease",
+        Some(CoordinationState::Partition { .. }) => "partition",
+        Some(CoordinationState::Queue { .. } | CoordinationState::Session { .. }) => "queue",
+    }
+}
+
+struct Teller<'a> {
+    words: &'a Words,
+    sim: &'a dyn Simulation,
+    failover: &'a Failover,
+    /// See `service_kind`.
+    service: &'static str,
+}
+
+impl Teller<'_> {
+    fn outcome(&self) -> Option<String> {
+        let win = self.failover.win.as_ref()?;
+        let node = win.node;
+        let time = self.time_until(self.failover.ended?);
+        Some(match self.failover.previous {
+            None => t!("failover-outcome-first", node, time),
+            _ if matches!(win.choice, Choice::Recovered(_)) => t!("failover-outcome-recovered", node, time),
+            _ if self.failover.is_reunion() => t!("failover-outcome-reunited", node, time),
+            Some(previous) if previous == node => t!("failover-outcome-again", node, time),
+            Some(_) if self.failover.period().length(self.sim.now()) == 0 => t!("failover-outcome-at-once", node),
+            Some(_) => t!("failover-outcome", node, time),
+        })
+    }
+
+    fn time_until(&self, mark: Mark) -> String {
+        format_duration(printed_span(self.failover.began.at, mark.at))
+    }
+
+    fn old_leader(&self) -> String {
+        self.failover.previous.map(|leader| leader.to_string()).unwrap_or_default()
+    }
+
+    /// A node's name, or the name of the service that a server belongs to.
+    fn name(&self, process: ProcessId) -> String {
+        if process.is_node() { process.to_string() } else { self.service_name() }
+    }
+
+    fn service_name(&self) -> String {
+        t!("failover-service", service = self.service)
+    }
+}

@@ -1,0 +1,138 @@
+//! The rows that say what failed, and what is still missing.
+
+use super::{Row, RowKind, Teller};
+use crate::formatting::{format_duration, format_node_set, printed_span};
+use crate::lookup::sentence_case;
+use crate::t;
+use conclave_engine::sim::facts::failovers::{Attempt, Defeat, Faults, Mark, Obstacle, Stall};
+use conclave_engine::sim::{Fault, Initiator, QuorumKind, sort_by_key};
+
+impl Teller<'_> {
+    pub(super) fn setbacks(&self) -> Option<Row> {
+        let mark = self.failover.first_setback()?;
+        let mut defeats: Vec<(&Attempt, Mark, Defeat)> = self.failover.defeats().collect();
+        // The rivals in a split vote lose one election together.
+        defeats.dedup_by(|a, b| matches!(a.2, Defeat::SplitVote(_)) && (a.0.term, a.2) == (b.0.term, b.2));
+        let count = defeats.len() + self.failover.dropped_attempts;
+        // One example of each kind is enough, and those that a fault caused come first.
+        sort_by_key(&mut defeats, |(attempt, _, defeat)| (attempt.faults.is_empty(), defeat.is_routine(), defeat.id()));
+        defeats.dedup_by_key(|(_, _, defeat)| defeat.id());
+        let mut sentences: Vec<String> =
+            defeats.iter().map(|&(attempt, _, defeat)| self.describe_defeat(attempt, defeat)).collect();
+        let ended = || {
+            self.failover.stalls.iter().filter_map(|stall| Some((stall, printed_span(stall.began.at, stall.ended?.at))))
+        };
+        let title = match (ended().next_back(), defeats.first()) {
+            (Some((stall, _)), _) => {
+                sentences.insert(0, self.describe_stall(stall));
+                let time = format_duration(ended().map(|(_, time)| time).sum());
+                match stall.repairs.all().last().map(|repair| &repair.action) {
+                    Some(repair) => t!(
+                        "failover-blocked-until",
+                        time,
+                        by_user = repair.initiator == Initiator::User,
+                        did = self.clause(&[repair])
+                    ),
+                    None => t!("failover-blocked", time),
+                }
+            }
+            (None, Some(&(attempt, _, defeat))) if count == 1 => self.defeat_title(attempt, defeat),
+            _ => t!("failover-attempts-failed", count),
+        };
+        Some(Row::new(RowKind::Setbacks, Some(mark), title, sentences))
+    }
+
+    fn defeat_title(&self, attempt: &Attempt, defeat: Defeat) -> String {
+        match (defeat, attempt.term) {
+            (Defeat::SplitVote(_), _) => t!("headline-split-vote", in_term = self.words.in_term(attempt.term)),
+            _ if self.sim.has_service() => t!("failover-missed-turn", node = attempt.node),
+            (_, Some(term)) => t!("failover-failed-to-win", node = attempt.node, term = self.words.term(term)),
+            (_, None) => t!("failover-election-restarted").into(),
+        }
+    }
+
+    fn describe_defeat(&self, attempt: &Attempt, defeat: Defeat) -> String {
+        let node = attempt.node;
+        let needed = attempt.needed;
+        let unit = self.unit(attempt.asks_for);
+        let drop = attempt.faults.all().iter().find(|fault| matches!(fault.action.fault, Fault::Drop(_)));
+        let by =
+            drop.map_or("network", |fault| if fault.action.initiator == Initiator::User { "user" } else { "script" });
+        let clause = match defeat {
+            Defeat::LostVotes(voters) | Defeat::LostMessages(voters) => {
+                let kind = attempt
+                    .asks_for
+                    .filter(|_| matches!(defeat, Defeat::LostVotes(_)))
+                    .map_or("messages", QuorumKind::id);
+                let what = t!("failover-lost-messages", kind, count = voters.len(), nodes = format_node_set(voters));
+                return t!("failover-defeat-lost", by, what, node, needed, unit);
+            }
+            Defeat::Unavailable => t!("failover-defeat-unavailable", node, service = self.service),
+            Defeat::OldSession => return t!("failover-defeat-old-session", node),
+            Defeat::StaleLog { voters, by_term } => {
+                t!("failover-defeat-stale-log", node, voters = format_node_set(voters), by_term)
+            }
+            Defeat::Outvoted => t!("failover-defeat-outvoted", node),
+            Defeat::SplitVote(rivals) => t!("failover-defeat-split", rivals = format_node_set(rivals), needed),
+            Defeat::Preempted => t!("failover-defeat-preempted", node, term_word = self.words.term_word()),
+            Defeat::Refused(voters, reason) => {
+                t!(
+                    "failover-defeat-refused",
+                    node,
+                    voters = format_node_set(voters),
+                    reason = self.words.name("reason", reason.0)
+                )
+            }
+            Defeat::Unfinished => t!("failover-defeat-unfinished", node),
+        };
+        self.because_of(&attempt.faults, &clause)
+    }
+
+    /// What a candidate collects, in the plural.
+    pub(super) fn unit(&self, kind: Option<QuorumKind>) -> String {
+        self.words.name("bench", kind.unwrap_or(QuorumKind::Votes).id())
+    }
+
+    /// A sentence that gives `clause` as the result of the faults, if there are any.
+    fn because_of(&self, faults: &Faults, clause: &str) -> String {
+        match self.name_later_faults(faults) {
+            Some(faults) => t!("failover-result-of", faults, clause),
+            None => sentence_case(clause) + ".",
+        }
+    }
+
+    pub(super) fn missing(&self) -> Option<Row> {
+        let stall = self.failover.current_stall()?;
+        Some(Row::new(
+            RowKind::Missing,
+            Some(stall.began),
+            t!("failover-stalled").into(),
+            vec![self.describe_stall(stall)],
+        ))
+    }
+
+    fn describe_stall(&self, stall: &Stall) -> String {
+        let past = stall.ended.is_some();
+        let clause = match stall.obstacle {
+            Obstacle::NoneRunning => t!("failover-obstacle-none-running", past),
+            Obstacle::NoQuorum { node, reached, needed, total } => {
+                t!("failover-obstacle-no-quorum", past, node, reached, needed, total)
+            }
+            Obstacle::NoJointQuorum => t!("failover-obstacle-no-joint-quorum", past),
+            Obstacle::NoValidQuorum => t!("failover-obstacle-no-valid-quorum", past),
+            Obstacle::ServiceDown => t!("failover-obstacle-service-down", past, service = self.service_name()),
+            Obstacle::ServiceUnreachable => {
+                t!("failover-obstacle-service-unreachable", past, service = self.service_name())
+            }
+            Obstacle::UnreachableFavorite(node) => t!("failover-obstacle-favorite", past, node),
+            Obstacle::LockDelay(delay) => t!("failover-obstacle-lock-delay", delay = format_duration(delay)),
+            Obstacle::Failsafe => t!("failover-obstacle-failsafe", node = self.old_leader()),
+            Obstacle::Offline(nodes) => t!("failover-obstacle-offline", past, nodes = format_node_set(nodes)),
+            Obstacle::Excluded(nodes, _) => {
+                t!("failover-obstacle-excluded", past, reason = stall.obstacle.id(), nodes = format_node_set(nodes))
+            }
+            Obstacle::Yields { node, rival } => t!("failover-obstacle-yields", past, node, rival),
+        };
+        self.because_of(&stall.faults, &clause)
+    }
+}

@@ -1,0 +1,115 @@
+//! The row that says who won and why, or how far the election has come.
+
+use super::{Row, RowKind, Teller};
+use crate::formatting::{format_bytes, format_node_set, format_zxid};
+use crate::inspector::joint_tally;
+use crate::lookup::sentence_case;
+use crate::t;
+use conclave_engine::sim::facts::failovers::{Appointment, Choice, Head, Win};
+
+impl Teller<'_> {
+    pub(super) fn win(&self) -> Option<Row> {
+        let Some(win) = &self.failover.win else { return self.progress() };
+        let node = win.node;
+        let title = match (&win.choice, win.term) {
+            (Choice::Recovered(_) | Choice::KeptSession, _) => t!("failover-kept", node),
+            (_, Some(term)) => t!("failover-won-term", node, term = self.words.term(term), service = self.service),
+            (_, None) => t!("failover-won", node),
+        };
+        Some(Row::new(RowKind::Win, Some(win.mark), title, vec![self.describe_choice(win), self.describe_others(win)]))
+    }
+
+    /// The comparison that decided.
+    fn describe_choice(&self, win: &Win) -> String {
+        match win.choice {
+            Choice::Recovered(ref repairs) => match self.name_faults(repairs) {
+                Some(faults) => t!("failover-choice-repaired", faults),
+                None => t!("failover-choice-recovered").into(),
+            },
+            Choice::Votes { voters, total, head } => {
+                let head = match head {
+                    Head::First => t!("failover-head-first").into(),
+                    Head::Next => t!("failover-head-next").into(),
+                    Head::Ordered => t!("failover-head-ordered").into(),
+                    Head::Faster => t!("failover-head-faster").into(),
+                    Head::Higher => t!("failover-head-higher", term_word = self.words.term_word()),
+                };
+                let unit = self.unit(self.failover.leading_attempt().and_then(|attempt| attempt.asks_for));
+                t!("failover-choice-votes", head, count = voters.len(), total, unit)
+            }
+            Choice::Rank { own, runner_up } if own.epoch != runner_up.epoch => {
+                t!("failover-choice-epoch", own = own.epoch, rival = runner_up.server, other = runner_up.epoch)
+            }
+            Choice::Rank { own, runner_up } if own.zxid != runner_up.zxid => {
+                t!(
+                    "failover-choice-zxid",
+                    own = format_zxid(&own),
+                    rival = runner_up.server,
+                    other = format_zxid(&runner_up)
+                )
+            }
+            Choice::Rank { runner_up, .. } => t!("failover-choice-server-id", rival = runner_up.server),
+            Choice::HighestId(higher) => t!("failover-choice-highest-id", higher = higher.len()),
+            Choice::Discovered => t!("failover-choice-discovered").into(),
+            Choice::Standby => t!("failover-choice-standby").into(),
+            Choice::FirstInQueue(sequence) => t!("failover-choice-queue", sequence),
+            Choice::KeptSession => t!("failover-choice-kept-session").into(),
+            Choice::FirstToAcquire => t!("failover-choice-acquired", service = self.service),
+            Choice::OutwaitedOwnLease => t!("failover-choice-own-lease").into(),
+            Choice::Appointed(..) => t!("failover-choice-appointed", rule = win.choice.id()),
+            Choice::SynchronousStandby => t!("failover-choice-synchronous").into(),
+            Choice::OnlyReplica => t!("failover-choice-only-replica").into(),
+            Choice::MostWal(rival, lead) => t!("failover-choice-most-wal", rival, lead = format_bytes(lead)),
+            Choice::Priority(rival) => t!("failover-choice-priority", rival),
+            Choice::FirstOfEquals(rival) => t!("failover-choice-first-of-equals", rival),
+            Choice::Unstated => t!("failover-choice-unstated").into(),
+        }
+    }
+
+    /// Why the nodes that would have ranked higher didn't win. Empty if there are none.
+    fn describe_others(&self, win: &Win) -> String {
+        match win.choice {
+            Choice::HighestId(higher) if !higher.is_empty() && !self.failover.is_reunion() => {
+                self.words.sentence("failover", "higher_ids", |_| Some(format_node_set(higher)))
+            }
+            Choice::Appointed(Appointment::InSync, skipped) if !skipped.is_empty() => {
+                t!("failover-left-isr", nodes = format_node_set(skipped), count = skipped.len())
+            }
+            _ => match self.sim.facts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over()) {
+                Some((node, reason)) => t!("failover-passed-over", node, reason),
+                None => String::new(),
+            },
+        }
+    }
+
+    fn progress(&self) -> Option<Row> {
+        let failover = self.failover;
+        if failover.current_stall().is_some() || failover.detection.is_none() && failover.attempts.is_empty() {
+            return None;
+        }
+        let text = match failover.leading_attempt() {
+            Some(attempt) if self.sim.has_service() => {
+                let node = self.sim.node(attempt.node);
+                let is_available = node.is_up() && node.reaches_service();
+                sentence_case(&t!("failover-progress-turn", node = attempt.node, is_available))
+            }
+            Some(attempt) => match joint_tally(&self.sim.inspect(attempt.node)) {
+                Some(counts) => t!("headline-joint-vote-count", node = attempt.node, counts),
+                None => {
+                    let count = attempt.votes.len();
+                    t!(
+                        "headline-vote-count",
+                        node = attempt.node,
+                        count,
+                        needed = attempt.needed,
+                        unit = self.unit(attempt.asks_for)
+                    )
+                }
+            },
+            None if failover.chosen.is_some() => t!("failover-progress-synchronizing").into(),
+            None if self.sim.has_service() => t!("failover-progress-service", service = self.service),
+            None => self.words.find("failover.progress").map_or_else(|| self.next_timeout(), Into::into),
+        };
+        Some(Row::new(RowKind::Win, None, t!("failover-undecided").into(), vec![text]))
+    }
+}

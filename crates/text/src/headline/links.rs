@@ -1,0 +1,34 @@
+//! Says what is cut off in a cluster that still has its leader.
+
+use crate::formatting::format_node_set;
+use crate::t;
+use conclave_engine::sim::{Node, ProcessId, Simulation};
+
+/// One sentence, or `None` if no link is cut.
+pub fn describe_cuts(sim: &dyn Simulation) -> Option<String> {
+    let network = sim.network();
+    let topology = sim.topology();
+    if network.cut_count == 0 {
+        return None;
+    }
+    let pairs = topology.all().flat_map(|a| topology.all().filter(move |&b| a < b).map(move |b| (a, b)));
+    let cuts: Vec<_> = pairs.filter(|&(a, b)| !network.is_linked(a, b)).collect();
+    let is_cut_off = |node: Node| match sim.leader() {
+        _ if sim.has_service() => topology.servers().all(|server| !network.is_linked(node.id(), server)),
+        leader => leader.is_some_and(|leader| !network.is_linked(leader, node.id())),
+    };
+    let nodes = sim.nodes_where(|node| node.is_up() && is_cut_off(node));
+    Some(match cuts[..] {
+        [(a, b)] if !network.is_cut(b, a) => t!("headline-link-cut-one-way", from = name(a), to = name(b)),
+        [(a, b)] if !network.is_cut(a, b) => t!("headline-link-cut-one-way", from = name(b), to = name(a)),
+        _ if !nodes.is_empty() => {
+            t!("headline-cut-off", nodes = format_node_set(nodes), count = nodes.len(), has_service = sim.has_service())
+        }
+        [(a, b)] => t!("headline-link-cut", a = name(a), b = name(b)),
+        _ => t!("headline-many-links-cut", count = cuts.len()),
+    })
+}
+
+pub(super) fn name(process: ProcessId) -> String {
+    if process == ProcessId::Store { t!("headline-the-store").into() } else { process.to_string() }
+}

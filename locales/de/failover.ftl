@@ -1,0 +1,402 @@
+## A failover is told in rows, each with a title and at most two short sentences
+
+# $service is "queue" (ZooKeeper), "partition" (Kafka), "lease", "database" (Patroni) or "none".
+failover-service =
+    { $service ->
+        [queue] ZooKeeper
+        [partition] der Controller
+        [lease] der Lease-Dienst
+       *[other] der Dienst
+    }
+failover-service-object =
+    { $service ->
+        [queue] ZooKeeper
+        [partition] den Controller
+        [lease] den Lease-Dienst
+       *[other] den Dienst
+    }
+failover-label-cause = Was ausfiel
+failover-label-detection = Wer es bemerkte
+failover-label-setbacks = Was scheiterte
+failover-label-win = Wer gewann
+failover-label-missing = Was fehlt
+failover-label-cost = Was es kostete
+failover-label-phases = Wo die Zeit blieb
+failover-rows = Der Failover, Schritt für Schritt
+failover-show-all = Alle Schritte
+failover-show-less = Weniger
+failover-details = Details
+failover-outcome = { $node } übernahm nach { $time }
+failover-outcome-first = { $node } wurde nach { $time } der erste Leader
+failover-outcome-again = { $node } führt nach { $time } wieder
+failover-outcome-recovered = { $node } ist nach { $time } zurück
+failover-outcome-reunited = { $node } setzte sich nach { $time } durch
+
+## What broke
+
+# $did is a list of actions, such as "crashed N2 and paused N3".
+failover-faults =
+    { $by_user ->
+        [true] { $is_first ->
+            [true] Du hast { $did }
+           *[false] und du hast { $did }
+        }
+       *[false] Das Szenario hat { $did }
+    }
+failover-many-faults = { $count } Fehler ausgelöst
+failover-the-leader =
+    { $service ->
+        [database] Primary { $node }
+       *[other] Leader { $node }
+    }
+failover-dropped-messages = { $count } Nachrichten verworfen
+failover-cut-links = { $count } Verbindungen getrennt
+failover-split-network = das Netzwerk in { $count } Gruppen geteilt
+failover-cut-off = { $nodes } abgeschnitten
+failover-started = Der Cluster startete
+failover-random-pause = { $node } stand eine Weile still
+failover-packet-loss = Das Netzwerk verlor Pakete
+failover-false-alarm = Der Timeout war zu kurz
+failover-lost-place = { $leader } verlor die Führung
+failover-problem-startup = Er hatte noch keinen Leader.
+failover-problem-crashed =
+    { $service ->
+        [lease] Er erneuerte seine Lease nicht mehr.
+        [database] Er erneuerte den Leader-Key nicht mehr.
+       *[other] Seine Heartbeats blieben aus.
+    }
+failover-problem-paused =
+    { $service ->
+        [lease] Er erneuerte seine Lease nicht mehr, wie nach einem Absturz.
+        [database] Er erneuerte den Leader-Key nicht mehr, wie nach einem Absturz.
+       *[other] Seine Heartbeats blieben aus, wie nach einem Absturz.
+    }
+failover-problem-frozen = Der Agent konnte weder die Führung erneuern noch die Arbeit des Knotens stoppen.
+failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Stimmberechtigten, zu wenige für einen Commit.
+failover-problem-cut-off = Die Heartbeats von { $leader } erreichten { $nodes } nicht mehr.
+failover-problem-no-service =
+    { $service ->
+        [queue] { $leader } erreichte ZooKeeper nicht mehr.
+        [partition] { $leader } erreichte den Controller nicht mehr.
+        [database] { $leader } konnte den Leader-Key nicht mehr erneuern.
+       *[lease] { $leader } konnte seine Lease nicht mehr erneuern.
+    }
+failover-problem-rival = Die Leader { $leader } und { $rival } kamen in Kontakt.
+failover-problem-handover = Nichts fiel aus: Es war eine geplante Übergabe.
+failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung von { $leader }.
+failover-problem-forced = { $leader } war gesund, aber das löste eine Wahl aus.
+failover-problem-joined = { $leader } war gesund, aber { $node } forderte ihn heraus.
+failover-problem-returned = { $node } hatte inzwischen einen Timeout und forderte { $leader } nach der Rückkehr heraus.
+# $why is one of the silences below.
+failover-problem-unheard = { $node } hörte nichts mehr von { $leader }, denn { $why }.
+failover-problem-unanswered = { $leader } bekam nicht rechtzeitig Antwort, denn { $why }.
+failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
+failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
+failover-silence-cut = eine Verbindung war getrennt
+failover-silence-stopped = { $node } lief nicht
+failover-silence-lost =
+    { $count ->
+        [one] eine Nachricht ging verloren
+       *[other] { $count } Nachrichten gingen verloren
+    }
+failover-silence-retransmitted = verlorene Pakete mussten neu gesendet werden
+failover-silence-late = die nächste Nachricht kam zu spät
+
+## Who noticed
+
+failover-noticed = { $node } bemerkte es nach { $time }
+failover-went-first = { $node } begann nach { $time }
+failover-reacted = { $node } reagierte zuerst
+failover-acted = { $node } wartete auf keinen Timeout
+failover-unnoticed = Noch unbemerkt
+failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hörte.
+failover-means-timeout =
+    { $has_connection ->
+        [true] Die Verbindung blieb offen, also wartete er { $timeout } ab der letzten Nachricht.
+       *[false] Sein Timer lief ab, { $timeout } nach dem letzten Heartbeat.
+    }
+failover-means-retry = Sein Timer lief ab, während er keinen Leader hatte.
+failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
+failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
+failover-means-yielded = Er erfuhr, dass auch { $rival } führt, und gab nach.
+failover-means-challenged = Er erfuhr, dass { $rival } mit niedrigerer ID führt, und forderte ihn heraus.
+failover-means-started = Er beginnt gleich nach dem Start eine Wahl.
+failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
+failover-means-stepped-down = Er trat zurück: { $reason }.
+failover-means-expired =
+    { $service ->
+        [queue] Die Session von { $leader } ({ $timeout }) lief ab, was seinen Znode löschte.
+        [partition] Die Session von { $leader } lief ab, { $timeout } nach dem letzten Heartbeat.
+        [database] Der Leader-Key lief ab, { $timeout } nach der letzten Erneuerung.
+       *[lease] Die Lease lief ab, { $timeout } nach der letzten Erneuerung.
+    }
+failover-means-old-session =
+    { $service ->
+        [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
+       *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
+    }
+failover-means-lapsed = Bei seiner regelmäßigen Prüfung war die Lease ({ $timeout }) abgelaufen.
+failover-means-vacant =
+    { $service ->
+        [queue] Der Znode von { $leader } wurde gelöscht, also musste keine Session ablaufen.
+        [database] Er fand den Leader-Key frei vor.
+       *[other] Er fand die Lease frei vor.
+    }
+failover-means-own-lease = Er sah, dass der Eintrag noch ihn nannte.
+failover-means-rebalance = Er prüft regelmäßig, ob der bevorzugte Leader führt.
+failover-awaits-heartbeat = Mit dem nächsten Heartbeat erfahren die Leader voneinander.
+failover-awaits-expiry =
+    { $service ->
+        [lease] Erst muss die Lease von { $leader } ({ $timeout }) enden.
+        [database] Erst muss der Leader-Key von { $leader } ({ $timeout }) frei werden.
+       *[other] Erst muss die Session von { $leader } ({ $timeout }) enden.
+    }
+
+## What failed, and what is missing
+
+failover-attempts-failed = { $count } Versuche scheiterten
+failover-failed-to-win = { $node } scheiterte in { $term }
+failover-missed-turn = { $node } verpasste seinen Einsatz
+failover-election-restarted = Die Wahl musste neu beginnen
+failover-blocked = { $time } lang blockiert
+failover-blocked-until =
+    { $time } lang blockiert, bis { $by_user ->
+        [true] du { $did } hast
+       *[false] das Szenario { $did } hat
+    }
+failover-stalled = Kein Knoten kann übernehmen
+# $clause is a defeat or an obstacle. Without faults, it is a sentence of its own.
+failover-result-of = { $faults }, und { $clause }.
+failover-lost-messages =
+    { $kind ->
+        [messages] Wahlnachrichten für { $nodes }
+        [promises] { $count ->
+            [one] das Promise von { $nodes }
+           *[other] die Promises von { $nodes }
+        }
+       *[votes] { $count ->
+            [one] die Stimme von { $nodes }
+           *[other] die Stimmen von { $nodes }
+        }
+    }
+failover-defeat-lost =
+    { $by ->
+        [user] Du hast { $what } verworfen
+        [script] Das Szenario hat { $what } verworfen
+       *[network] Das Netzwerk verlor { $what }
+    }, also { $needed ->
+        [0] lief der Timeout von { $node } ab
+       *[other] kam { $node } nicht auf { $needed } { $unit }
+    }.
+failover-defeat-unavailable =
+    { $service ->
+        [none] { $node } konnte seine Wahl nicht beenden
+        [lease] auch die Lease von { $node } musste ablaufen
+        [database] auch der Key von { $node } musste ablaufen
+       *[other] auch die Session des nächsten Knotens { $node } musste ablaufen
+    }
+failover-defeat-old-session = Die Session von { $node } aus der Zeit vor dem Neustart war als nächste dran und musste auch ablaufen.
+failover-defeat-stale-log =
+    von { $voters } kam eine Absage, weil das Log von { $node } { $by_term ->
+        [true] in einem älteren Term endet
+       *[false] kürzer ist
+    }
+failover-defeat-outvoted = auch { $node } kandidierte, aber die Stimmen waren schon vergeben
+failover-defeat-split = { $rivals } teilten sich die Stimmen, sodass niemand { $needed } bekam
+failover-defeat-preempted = { $node } wurde überholt ({ $term_word } zu niedrig)
+failover-defeat-refused = { $node } bekam von { $voters } eine Absage: { $reason }
+failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
+failover-obstacle-none-running =
+    kein Knoten { $past ->
+        [true] lief
+       *[false] läuft
+    }
+failover-obstacle-no-quorum =
+    { $past ->
+        [true] { $node } brauchte { $needed } von { $total } und erreichte { $reached }
+       *[false] { $node } braucht { $needed } von { $total } und erreicht { $reached }
+    }, sich selbst mitgezählt
+failover-obstacle-no-valid-quorum =
+    kein Knoten { $past ->
+        [true] erreichte
+       *[false] erreicht
+    } die Stimmberechtigten, die seine Mitgliedschaft verlangt
+failover-obstacle-service-down =
+    { $service } bestimmt den Leader und { $past ->
+        [true] war
+       *[false] ist
+    } nicht verfügbar
+failover-obstacle-service-unreachable =
+    { $service } { $past ->
+        [true] war
+       *[false] ist
+    } für keinen laufenden Knoten erreichbar
+failover-obstacle-favorite =
+    die Server { $past ->
+        [true] stimmten
+       *[false] stimmen
+    } für { $node }, dem ein Quorum fehlt
+failover-obstacle-lock-delay = der Dienst vergibt während des Lock-Delays von { $delay } keine Lease
+failover-obstacle-failsafe = failsafe_mode lässt { $node } weiterlaufen, solange ihm alle Mitglieder antworten
+failover-obstacle-offline =
+    die Partition { $past ->
+        [true] musste
+       *[false] muss
+    } auf { $nodes } warten, weil anderen Brokern committete Records fehlen können
+failover-obstacle-excluded =
+    für { $nodes } { $past ->
+        [true] war
+       *[false] ist
+    } die Übernahme ausgeschlossen ({ $reason ->
+        [nofailover] nofailover
+        [not_synchronous] kein synchroner Standby
+        [lagging] mehr Rückstand als maximum_lag_on_failover
+        [no_data] keine Daten
+       *[unlisted] nicht auf der Failsafe-Liste
+    })
+failover-obstacle-yields =
+    { $past ->
+        [true] { $node } ließ dem besseren Kandidaten { $rival } den Vortritt, der nicht übernehmen konnte
+       *[false] { $node } lässt dem besseren Kandidaten { $rival } den Vortritt, der nicht übernehmen kann
+    }
+
+## Who won
+
+failover-won = { $node } gewann
+failover-won-term =
+    { $service ->
+        [queue] { $node } war als Nächster dran
+        [partition] { $node } wurde für { $term } ernannt
+        [lease] { $node } erhielt { $term }
+        [database] { $node } wurde Primary
+       *[none] { $node } gewann { $term }
+    }
+failover-kept = { $node } behielt die Führung
+failover-undecided = Noch kein Gewinner
+failover-choice-repaired = { $faults }, bevor ein anderer Knoten übernahm.
+failover-choice-recovered = Er war zurück, bevor ein anderer Knoten übernahm.
+failover-head-first = Er fragte zuerst
+failover-head-next = Sein Timer lief als nächster ab
+failover-head-ordered = Er fragte auf Anweisung
+failover-head-faster = Er erreichte die Wähler zuerst
+failover-head-higher = Er lag höher ({ $term_word })
+failover-choice-votes = { $head }, und er bekam die Mehrheit: { $count } von { $total } { $unit }.
+failover-choice-epoch = Seine Historie war die neueste: Epoche { $own } gegenüber { $other } bei { $rival }.
+failover-choice-zxid = Seine letzte Transaktion war die neueste: zxid { $own } gegenüber { $other } bei { $rival }.
+failover-choice-server-id = Sein Log war so neu wie das von { $rival }, also entschied seine höhere Server-ID.
+failover-choice-highest-id =
+    { $higher ->
+        [0] Er hat die höchste ID.
+       *[other] Er hatte die höchste ID unter den Teilnehmern.
+    }
+failover-choice-discovered = Er hatte den höchsten Rang unter den Knoten, die auf eine Ping-Runde antworteten.
+failover-choice-standby = Er war als Erster an der Reihe und ernannte sich selbst, ohne zu fragen.
+failover-choice-queue = Sein Znode hatte die niedrigste Sequenznummer ({ $sequence }).
+failover-choice-kept-session = Er verband sich neu, bevor seine Session ablief.
+failover-choice-acquired =
+    Seine Anfrage nach { $service ->
+        [database] dem Leader-Key
+       *[other] der Lease
+    } erreichte den Dienst zuerst.
+failover-choice-own-lease = Er war mit neuer Identität gestartet und musste warten, bis seine eigene alte Lease ablief.
+failover-choice-appointed =
+    { $rule ->
+        [from_elr] Kein In-Sync-Replikat lief, aber als Eligible Leader Replica (ELR) hatte er alle committeten Records.
+        [last_known] Kein anderer Broker kam infrage, und er war der letzte bekannte Leader.
+        [unclean] Kein In-Sync-Replikat lief, also nahm eine Unclean Election den ersten laufenden Broker.
+        [preferred] Er ist der bevorzugte Leader und war wieder synchron.
+        [requested] Er war synchron, also folgte der Controller der Anfrage.
+       *[first_in_sync] Er stand auf der Liste der In-Sync-Replikas (ISR) vorn.
+    }
+failover-choice-synchronous = Er war der synchrone Standby.
+failover-choice-only-replica = Kein anderes Replikat bewarb sich.
+failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-Ahead-Log (WAL) als { $rival }.
+failover-choice-priority = Er hatte so viele Daten wie { $rival } und eine höhere failover_priority.
+failover-choice-first-of-equals = Er hatte so viele Daten wie { $rival } und holte den Leader-Key zuerst.
+failover-choice-unstated = Er erklärte sich zum Leader.
+failover-left-isr =
+    { $nodes } { $count ->
+        [one] stand
+       *[other] standen
+    } nicht mehr darauf.
+failover-passed-over =
+    { $reason ->
+        [nofailover] { $node } hatte mehr Daten, trägt aber nofailover.
+        [unregistered] { $node } wurde nicht gefragt, weil sein Member-Key abgelaufen war.
+       *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
+    }
+failover-progress-turn =
+    { $is_available ->
+        [true] { $node } ist an der Reihe, weiß es aber noch nicht.
+       *[false] { $node } ist an der Reihe, ist aber nicht verfügbar und muss erst ausscheiden.
+    }
+failover-progress-synchronizing = Der gewählte Server muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
+failover-progress-service =
+    { $service ->
+        [queue] Der erste verbundene Client in der Warteschlange wird führen.
+        [partition] Der Controller sucht ein In-Sync-Replikat.
+        [database] Die Replikate vergleichen ihre Daten, und das beste holt den Leader-Key.
+       *[lease] Die erste Anfrage nach einer freien Lease bekommt sie.
+    }
+
+## What it cost. The first sentence that applies becomes the title
+
+failover-cost-lost = Bestätigte Schreibvorgänge gingen verloren.
+failover-cost-unreplicated = { $leader } bestätigte { $time } lang Schreibvorgänge, die { $node } nie erreichten.
+failover-cost-lag = { $node } lag { $lag } zurück.
+failover-cost-corrupted = Der Store wurde beschädigt.
+failover-cost-fenced = Fencing verhinderte jeden Schaden.
+failover-cost-split-brain = Mehr als ein Leader kann schreiben.
+failover-cost-outage =
+    { $has_quorums ->
+        [true] { $time } lang war kein Commit möglich.
+       *[false] { $time } lang arbeitete kein Leader.
+    }
+failover-cost-no-outage = Es gab immer einen Leader.
+failover-cost-overwritten =
+    { $count ->
+        [1] Eintrag { $first } von { $node } wurde überschrieben.
+        [2] Die Einträge { $first } und { $last } von { $node } wurden überschrieben.
+       *[other] Die Einträge { $first } bis { $last } von { $node } wurden überschrieben.
+    }
+failover-cost-discarded =
+    { $node } musste { $count ->
+        [one] einen Log-Eintrag
+       *[other] { $count } Log-Einträge
+    } verwerfen.
+failover-cost-nothing-lost =
+    { $synchronous ->
+        [true] Kein bestätigter Schreibvorgang ging verloren.
+       *[false] Kein bestätigter Schreibvorgang ging verloren, aber nur, weil das Replikat keinen Rückstand hatte.
+    }
+failover-cost-lingers =
+    { $state ->
+        [paused] { $leader } ist pausiert und weiß nichts von seiner Ablösung.
+        [writing] { $leader } handelt weiter als Leader, und nichts hält ihn auf.
+        [fenced] { $leader } hält sich noch für den Leader, aber Fencing stoppt seine Schreibvorgänge.
+       *[powerless] { $leader } hält sich noch für den Leader, kann aber nichts committen.
+    }
+failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
+failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
+
+## Where the time went
+
+failover-phase-still-leading = Alter Leader arbeitet
+failover-phase-unnoticed = Unbemerkt
+failover-phase-expiry = Warten auf Ablauf
+failover-phase-timeout = Warten auf Timeout
+failover-phase-blocked = Blockiert
+failover-phase-failed = Fehlversuch
+failover-phase-retry = Erneutes Warten
+failover-phase-takeover = Übernahme
+failover-phase-election = Wahl
+failover-phase-synchronization = Log-Abgleich
+failover-lingering = { $node } hält sich noch für den Leader
+failover-lingering-short = auch { $node }
+failover-outcome-at-once = { $node } übernahm sofort
+failover-obstacle-no-joint-quorum =
+    kein Knoten { $past ->
+        [true] erreichte
+       *[false] erreicht
+    } die Mehrheit der alten und der neuen Stimmberechtigten
+failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.

@@ -1,0 +1,402 @@
+## A failover is told in rows, each with a title and at most two short sentences
+
+# $service is "queue" (ZooKeeper), "partition" (Kafka), "lease", "database" (Patroni) or "none".
+failover-service =
+    { $service ->
+        [queue] ZooKeeper
+        [partition] the controller
+        [lease] the lease service
+       *[other] the service
+    }
+failover-service-object =
+    { $service ->
+        [queue] ZooKeeper
+        [partition] the controller
+        [lease] the lease service
+       *[other] the service
+    }
+failover-label-cause = What broke
+failover-label-detection = Who noticed
+failover-label-setbacks = What failed
+failover-label-win = Who won
+failover-label-missing = What is missing
+failover-label-cost = What it cost
+failover-label-phases = Where the time went
+failover-rows = The failover, step by step
+failover-show-all = All steps
+failover-show-less = Less
+failover-details = Details
+failover-outcome = { $node } took over after { $time }
+failover-outcome-first = { $node } became the first leader after { $time }
+failover-outcome-again = { $node } leads again after { $time }
+failover-outcome-recovered = { $node } recovered after { $time }
+failover-outcome-reunited = { $node } prevailed after { $time }
+
+## What broke
+
+# $did is a list of actions, such as "crashed N2 and paused N3".
+failover-faults =
+    { $by_user ->
+        [true] { $is_first ->
+            [true] You { $did }
+           *[false] and you { $did }
+        }
+       *[false] The scenario { $did }
+    }
+failover-many-faults = injected { $count } faults
+failover-the-leader =
+    { $service ->
+        [database] primary { $node }
+       *[other] leader { $node }
+    }
+failover-dropped-messages = dropped { $count } messages
+failover-cut-links = cut { $count } links
+failover-split-network = split the network into { $count } groups
+failover-cut-off = cut off { $nodes }
+failover-started = The cluster started
+failover-random-pause = { $node } stalled for a while
+failover-packet-loss = The network lost packets
+failover-false-alarm = The timeout was too short
+failover-lost-place = { $leader } lost the leadership
+failover-problem-startup = It had no leader yet.
+failover-problem-crashed =
+    { $service ->
+        [lease] It stopped renewing its lease.
+        [database] It stopped renewing the leader key.
+       *[other] Its heartbeats stopped.
+    }
+failover-problem-paused =
+    { $service ->
+        [lease] It stopped renewing its lease, as if it had crashed.
+        [database] It stopped renewing the leader key, as if it had crashed.
+       *[other] Its heartbeats stopped, as if it had crashed.
+    }
+failover-problem-frozen = The agent could neither renew the leadership nor stop the node's work.
+failover-problem-no-quorum = { $leader } was left with { $reached } of { $total } voters, too few to commit.
+failover-problem-cut-off = { $leader }'s heartbeats no longer reached { $nodes }.
+failover-problem-no-service =
+    { $service ->
+        [queue] { $leader } could no longer reach ZooKeeper.
+        [partition] { $leader } could no longer reach the controller.
+        [database] { $leader } could no longer renew the leader key.
+       *[lease] { $leader } could no longer renew its lease.
+    }
+failover-problem-rival = Leaders { $leader } and { $rival } came into contact.
+failover-problem-handover = Nothing failed: this was a planned handover.
+failover-problem-reconfigured = The new membership interrupted { $leader }'s leadership.
+failover-problem-forced = { $leader } was healthy, but that started an election.
+failover-problem-joined = { $leader } was healthy, but { $node } challenged it.
+failover-problem-returned = { $node } had timed out meanwhile, and came back to challenge { $leader }.
+# $why is one of the silences below.
+failover-problem-unheard = { $node } stopped hearing from { $leader }, because { $why }.
+failover-problem-unanswered = { $leader } got no answer in time, because { $why }.
+failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
+failover-problem-unknown = { $leader } was running and connected at the time.
+failover-silence-cut = a link was cut
+failover-silence-stopped = { $node } wasn't running
+failover-silence-lost =
+    { $count ->
+        [one] a message was lost
+       *[other] { $count } messages were lost
+    }
+failover-silence-retransmitted = lost packets had to be resent
+failover-silence-late = the next message came too late
+
+## Who noticed
+
+failover-noticed = { $node } noticed after { $time }
+failover-went-first = { $node } went first, after { $time }
+failover-reacted = { $node } reacted first
+failover-acted = { $node } didn't wait for a timeout
+failover-unnoticed = Not noticed yet
+failover-means-first-timeout = Its timer ran out before it heard from a leader.
+failover-means-timeout =
+    { $has_connection ->
+        [true] The connection stayed open, so it waited for { $timeout } after the last message.
+       *[false] Its timer ran out, { $timeout } after the last heartbeat.
+    }
+failover-means-retry = Its timer ran out while it had no leader.
+failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
+failover-means-message = A message from { $peer } made it look for a new leader.
+failover-means-yielded = It heard that { $rival } leads too, and gave way.
+failover-means-challenged = It heard that { $rival } leads with a lower ID, and challenged it.
+failover-means-started = It begins an election as soon as it starts.
+failover-means-ordered = It was told to act at once.
+failover-means-stepped-down = It stepped down: { $reason }.
+failover-means-expired =
+    { $service ->
+        [queue] { $leader }'s { $timeout } session expired, which deleted its znode.
+        [partition] { $leader }'s session expired, { $timeout } after its last heartbeat.
+        [database] The leader key expired, { $timeout } after its last renewal.
+       *[lease] The lease expired, { $timeout } after its last renewal.
+    }
+failover-means-old-session =
+    { $service ->
+        [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
+       *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
+    }
+failover-means-lapsed = Its regular check found that the { $timeout } lease had expired.
+failover-means-vacant =
+    { $service ->
+        [queue] { $leader }'s znode was deleted, so no session had to expire.
+        [database] It found the leader key free.
+       *[other] It found the lease free.
+    }
+failover-means-own-lease = It found that the record still named it.
+failover-means-rebalance = It checks regularly whether the preferred leader leads.
+failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
+failover-awaits-expiry =
+    { $service ->
+        [lease] { $leader }'s { $timeout } lease has to end first.
+        [database] { $leader }'s { $timeout } leader key has to expire or be released first.
+       *[other] { $leader }'s { $timeout } session has to end first.
+    }
+
+## What failed, and what is missing
+
+failover-attempts-failed = { $count } attempts failed
+failover-failed-to-win = { $node } failed to win { $term }
+failover-missed-turn = { $node } missed its turn
+failover-election-restarted = The election had to start again
+failover-blocked = Blocked for { $time }
+failover-blocked-until =
+    Blocked for { $time }, until { $by_user ->
+        [true] you
+       *[false] the scenario
+    } { $did }
+failover-stalled = No node can take over
+# $clause is a defeat or an obstacle. Without faults, it is a sentence of its own.
+failover-result-of = { $faults }, so { $clause }.
+failover-lost-messages =
+    { $kind ->
+        [messages] election messages for { $nodes }
+        [promises] { $count ->
+            [one] { $nodes }'s promise
+           *[other] the promises of { $nodes }
+        }
+       *[votes] { $count ->
+            [one] { $nodes }'s vote
+           *[other] the votes of { $nodes }
+        }
+    }
+failover-defeat-lost =
+    { $by ->
+        [user] You dropped
+        [script] The scenario dropped
+       *[network] The network lost
+    } { $what }, so { $node } { $needed ->
+        [0] timed out
+       *[other] couldn't get { $needed } { $unit }
+    }.
+failover-defeat-unavailable =
+    { $service ->
+        [none] { $node } couldn't finish its election
+        [lease] { $node }'s lease had to expire too
+        [database] { $node }'s key had to expire too
+       *[other] { $node }, next in line, had to time out too
+    }
+failover-defeat-old-session = { $node }'s session from before its restart was next in line, and had to expire too.
+failover-defeat-stale-log =
+    { $voters } refused, because { $node }'s log { $by_term ->
+        [true] ends in an older term
+       *[false] is shorter
+    }
+failover-defeat-outvoted = { $node } asked too, but a rival had already taken the votes
+failover-defeat-split = { $rivals } split the vote, so no candidate got { $needed }
+failover-defeat-preempted = a higher { $term_word } overtook { $node }'s
+failover-defeat-refused = { $voters } refused { $node }: { $reason }
+failover-defeat-unfinished = { $node } gave up waiting for a result
+failover-obstacle-none-running =
+    no node { $past ->
+        [true] was
+       *[false] is
+    } running
+failover-obstacle-no-quorum =
+    { $past ->
+        [true] { $node } needed { $needed } of { $total } and reached { $reached }
+       *[false] { $node } needs { $needed } of { $total } and reaches { $reached }
+    }, counting itself
+failover-obstacle-no-valid-quorum =
+    no node { $past ->
+        [true] reached
+       *[false] reaches
+    } the voters that its membership requires
+failover-obstacle-service-down =
+    { $service }, which picks the leader, { $past ->
+        [true] was
+       *[false] is
+    } unavailable
+failover-obstacle-service-unreachable =
+    no running node { $past ->
+        [true] could
+       *[false] can
+    } reach { $service }
+failover-obstacle-favorite =
+    { $past ->
+        [true] the servers kept voting for { $node }, which couldn't
+       *[false] the servers keep voting for { $node }, which can't
+    } reach a quorum
+failover-obstacle-lock-delay = the service grants no lease during the lock delay of { $delay }
+failover-obstacle-failsafe = failsafe_mode keeps { $node } running while every member answers it
+failover-obstacle-offline =
+    the partition { $past ->
+        [true] had
+       *[false] has
+    } to wait for { $nodes }, because other brokers may lack committed records
+failover-obstacle-excluded =
+    { $nodes } { $past ->
+        [true] couldn't
+       *[false] can't
+    } be promoted { $reason ->
+        [nofailover] with the nofailover tag
+        [not_synchronous] in place of a synchronous standby
+        [lagging] with more lag than maximum_lag_on_failover
+        [no_data] without any data
+       *[unlisted] without being on the failsafe list
+    }
+failover-obstacle-yields =
+    { $past ->
+        [true] { $node } yielded to { $rival }, a better candidate that couldn't
+       *[false] { $node } yields to { $rival }, a better candidate that can't
+    } take over
+
+## Who won
+
+failover-won = { $node } won
+failover-won-term =
+    { $service ->
+        [queue] { $node } was next in the queue
+        [partition] { $node } was appointed for { $term }
+        [lease] { $node } acquired { $term }
+        [database] { $node } was promoted
+       *[none] { $node } won { $term }
+    }
+failover-kept = { $node } kept the leadership
+failover-undecided = No winner yet
+failover-choice-repaired = { $faults } before another node took over.
+failover-choice-recovered = It was back before another node took over.
+failover-head-first = It asked first
+failover-head-next = Its timer ran out next
+failover-head-ordered = It was told to ask
+failover-head-faster = It reached the voters first
+failover-head-higher = It had the higher { $term_word }
+failover-choice-votes = { $head }, and it got a majority: { $count } of { $total } { $unit }.
+failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
+failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
+failover-choice-server-id = Its log was as new as { $rival }'s, so its higher server ID decided.
+failover-choice-highest-id =
+    { $higher ->
+        [0] It has the highest ID.
+       *[other] It had the highest ID of those that took part.
+    }
+failover-choice-discovered = It ranked highest among the nodes that answered a round of pings.
+failover-choice-standby = It was first in line, and appointed itself without asking any other node.
+failover-choice-queue = Its znode had the lowest sequence number ({ $sequence }).
+failover-choice-kept-session = It reconnected before its session expired.
+failover-choice-acquired =
+    Its request for the { $service ->
+        [database] leader key
+       *[other] lease
+    } was the first to reach the service.
+failover-choice-own-lease = It had restarted with a new identity, so it had to wait for its own old lease to expire.
+failover-choice-appointed =
+    { $rule ->
+        [from_elr] No in-sync replica was alive, but as an eligible leader replica (ELR) it had every committed record.
+        [last_known] No other broker was eligible, and it was the last known leader.
+        [unclean] No in-sync replica was alive, so an unclean election took the first live broker.
+        [preferred] It is the preferred leader, and was in sync again.
+        [requested] It was in sync, so the controller granted the request.
+       *[first_in_sync] It was first on the controller's list of in-sync replicas (ISR).
+    }
+failover-choice-synchronous = It was the synchronous standby.
+failover-choice-only-replica = No other replica competed.
+failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.
+failover-choice-priority = It had as much data as { $rival }, and a higher failover_priority.
+failover-choice-first-of-equals = It had as much data as { $rival }, and claimed the leader key first.
+failover-choice-unstated = It declared itself the leader.
+failover-left-isr =
+    { $nodes } { $count ->
+        [one] was
+       *[other] were
+    } no longer on it.
+failover-passed-over =
+    { $reason ->
+        [nofailover] { $node } had more data but is tagged nofailover.
+        [unregistered] { $node } wasn't asked, because its member key had expired.
+       *[unreachable] { $node } had more data but didn't answer.
+    }
+failover-progress-turn =
+    { $is_available ->
+        [true] It is { $node }'s turn, but { $node } doesn't know yet.
+       *[false] It is { $node }'s turn, but { $node } is unavailable and has to time out too.
+    }
+failover-progress-synchronizing = The elected server must bring a quorum up to date before it may lead.
+failover-progress-service =
+    { $service ->
+        [queue] The first connected client in the queue will lead.
+        [partition] The controller is looking for an in-sync replica.
+        [database] The replicas compare their data, and the best one claims the leader key.
+       *[lease] The first request for a free lease will get it.
+    }
+
+## What it cost. The first sentence that applies becomes the title
+
+failover-cost-lost = Acknowledged writes were lost.
+failover-cost-unreplicated = { $leader } acknowledged writes for { $time } that never reached { $node }.
+failover-cost-lag = { $node } was { $lag } behind.
+failover-cost-corrupted = The store was corrupted.
+failover-cost-fenced = Fencing prevented any damage.
+failover-cost-split-brain = More than one leader can write.
+failover-cost-outage =
+    { $has_quorums ->
+        [true] No write could commit for { $time }.
+       *[false] No leader worked for { $time }.
+    }
+failover-cost-no-outage = There was always a leader.
+failover-cost-overwritten =
+    { $count ->
+        [1] { $node }'s entry { $first } was overwritten.
+        [2] { $node }'s entries { $first } and { $last } were overwritten.
+       *[other] { $node }'s entries { $first } to { $last } were overwritten.
+    }
+failover-cost-discarded =
+    { $node } had to discard { $count ->
+        [one] one log entry
+       *[other] { $count } log entries
+    }.
+failover-cost-nothing-lost =
+    { $synchronous ->
+        [true] No acknowledged write was lost.
+       *[false] No acknowledged write was lost, but only because the replica had no lag.
+    }
+failover-cost-lingers =
+    { $state ->
+        [paused] { $leader } is paused, and doesn't know that it was replaced.
+        [writing] { $leader } still acts as leader, and nothing stops it.
+        [fenced] { $leader } still thinks it leads, but fencing stops its writes.
+       *[powerless] { $leader } still thinks it leads, but can't commit.
+    }
+failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
+failover-cost-overlap = Two nodes led at once for { $time }.
+
+## Where the time went
+
+failover-phase-still-leading = Old leader works on
+failover-phase-unnoticed = Unnoticed
+failover-phase-expiry = Waiting for expiry
+failover-phase-timeout = Waiting for a timeout
+failover-phase-blocked = Blocked
+failover-phase-failed = Failed attempt
+failover-phase-retry = Waiting again
+failover-phase-takeover = Takeover
+failover-phase-election = Election
+failover-phase-synchronization = Syncing logs
+failover-lingering = { $node } still thinks it leads
+failover-lingering-short = { $node } too
+failover-outcome-at-once = { $node } took over at once
+failover-obstacle-no-joint-quorum =
+    no node { $past ->
+        [true] reached
+       *[false] reaches
+    } a majority of both the old and the new voters
+failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
