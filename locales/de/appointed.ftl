@@ -42,25 +42,7 @@ appointed-term = Epoche
 appointed-algorithm-shared_timeout = Der Controller verwendet für alle Broker denselben Session-Timeout.
 appointed-algorithm-assumes = Ein Controller ernennt den Leader. Die Wahl des Controllers selbst wird nicht simuliert. Nach einem Neustart gilt er als neuer Controller.
 appointed-headline-waits = Der Controller kann einen Broker ernennen, sobald er dessen Heartbeats erhält.
-appointed-headline-runs = Falls die Session des alten Leaders abläuft, sucht der Controller einen Nachfolger.
 appointed-headline-before = Der Controller ernennt einen Leader aus den In-Sync-Replikas (ISR).
-appointed-handover = Der Controller hat { $node } für Epoche { $epoch } ernannt. { $node } übernimmt, sobald LeaderAndIsr ankommt.
-appointed-won-first_in_sync = Der Controller wählte { $node }, den ersten laufenden Broker unter den In-Sync-Replikas (ISR).
-appointed-won-after-expiry = Die Session von { $previous } lief ab. Der Controller wählte { $node }, den ersten laufenden Broker unter den In-Sync-Replikas (ISR).
-appointed-won-unclean = Kein In-Sync-Replikat lief mehr. Der Controller wählte per Unclean Election { $node }, den ersten laufenden Broker.
-appointed-won-preferred = { $node } ist der bevorzugte Leader und wieder synchron, deshalb hat ihn der Controller erneut ernannt.
-appointed-won-on-request = Der Controller hat auf Anweisung eines Operators { $node } ernannt, ein In-Sync-Replikat.
-appointed-won-from_elr = Kein In-Sync-Replikat lief mehr. Der Controller wählte { $node }, eine Eligible Leader Replica (ELR) mit allen committeten Records.
-appointed-won-last_known = ISR und ELR waren leer. Der Controller wählte { $node }, den letzten bekannten Leader.
-appointed-offline-isr = Die Partition ist offline, bis { $node } zurückkehrt, das letzte Mitglied der ISR. Anderen Brokern können committete Records fehlen.
-appointed-offline-elr = Die ISR ist leer, und keine Eligible Leader Replica meldet sich (ELR: { $nodes }). Anderen Brokern können committete Records fehlen.
-appointed-offline-last_known = ISR und ELR sind leer. Die Partition ist offline, bis { $node } zurückkehrt, der letzte bekannte Leader.
-appointed-offline-excluded =
-    { $count ->
-        [one] { $nodes } ist nicht in der ISR, und Unclean Leader Election ist aus.
-       *[other] { $nodes } sind nicht in der ISR, und Unclean Leader Election ist aus.
-    }
-appointed-offline-no_broker = Kein Broker meldet sich beim Controller. Per Unclean Leader Election ernennt er den ersten, der zurückkehrt.
 
 ## Messages
 

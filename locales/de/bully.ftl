@@ -37,29 +37,6 @@ bully-rule_on-running = B-1
 bully-algorithm-assumes = Bully setzt voraus, dass Nachrichten nie verspätet ankommen oder verloren gehen und Knoten nie pausieren. Andernfalls garantiert der Algorithmus nichts.
 bully-preset_title-standby = Primary und Standby
 bully-headline-before = Der Knoten, dessen Timeout zuerst abläuft, sendet Election an alle Knoten mit höherer ID.
-bully-answered =
-    { $count ->
-        [one] { $nodes } hat ein OK erhalten und wartet auf den Gewinner.
-       *[other] { $nodes } haben ein OK erhalten und warten auf den Gewinner.
-    }
-bully-unanswered =
-    { $count ->
-        [one] { $nodes } hat noch kein OK.
-       *[other] { $nodes } haben noch kein OK.
-    }
-bully-how-to-win = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet.
-bully-how-to-win-quorum = Ein Kandidat gewinnt, wenn keine höhere ID mit OK antwortet und er ein Quorum von { $quorum } Knoten hat.
-bully-no-quorum = Kein Kandidat kann gewinnen, weil keiner ein Quorum von { $quorum } Knoten erreicht.
-bully-won-highest = { $node } hat gewonnen, weil er die höchste ID im Cluster hat.
-bully-won-highest-running =
-    { $count ->
-        [one] { $node } hatte die höchste ID unter den laufenden Knoten. { $higher } war ausgefallen und hat nicht geantwortet.
-       *[other] { $node } hatte die höchste ID unter den laufenden Knoten. { $higher } waren ausgefallen und haben nicht geantwortet.
-    }
-bully-won-unanswered = { $node } hat gewonnen, weil von keinem Knoten mit höherer ID ({ $higher }) rechtzeitig ein OK eintraf.
-bully-won-discovery = { $node } hatte den höchsten Rang unter den Knoten, die sich in einer Ping-Runde fanden.
-bully-won-listed-first = { $node } ist der Primary, weil der Knoten an erster Stelle steht.
-bully-won-silence = { $node } hat sich selbst zum Primary ernannt, ohne einen anderen Knoten zu fragen.
 
 ## Messages
 

@@ -99,7 +99,6 @@ common-event-unknown = { $at } meldet dem Client, dass der Ausgang unbekannt ist
 common-event-write_lost = Der Schreibzugriff „{ $value }“ ist verloren. Er wurde dem Client bestätigt, aber kein Knoten hat ihn mehr.
 common-event-write_lost-led = Der Schreibzugriff „{ $value }“ ist verloren. Er wurde dem Client bestätigt, fehlt aber beim Leader { $at }.
 common-event-write_found = Der verlorene Schreibzugriff „{ $value }“ taucht wieder auf, weil { $at } ihn noch hat und jetzt Leader ist.
-common-event-not_acted = Die Aktion hatte keine Wirkung: { $why }.
 
 ## The leader's workload
 

@@ -31,7 +31,6 @@ hint-course = Oder mach den Kurs
 hint-finished = Die Wahl hat den Leader bestimmt, aber den Store hat Fencing geschützt. Gilt das auch für andere Algorithmen?
 hint-compare = Zwei Algorithmen vergleichen
 hint-watch = Sieh zu, was passiert.
-hint-heal-no-harm = In diesem Algorithmus tritt ein isolierter Leader rechtzeitig zurück.
 hint-play = Der Lauf ist angehalten.
 hint-explore = Du kannst auch über Verbindungen wischen, um sie zu trennen.
 hint-click = Klicke
@@ -121,7 +120,6 @@ announce-redone = Aktion wiederholt.
 ## Notices
 
 notice-no-milestone = Kein passender Meilenstein gefunden. Conclave sucht bis zu zwei Minuten voraus.
-notice-no-effect = Die Aktion hatte keine Wirkung: { $reason }.
 notice-run-branched = Deine Aktion nach dem Zurückspulen hat einen neuen Lauf begonnen. Das Original steht unter „Mehr“ als { $name }.
 notice-full-screen-blocked = Der Browser hat den Vollbildmodus blockiert.
 # Completes "using ..." after an invalid speed in a URL.

@@ -1,18 +1,18 @@
 ## A failover is told in rows, each with a title and at most two short sentences
 
-# $service is "queue" (ZooKeeper), "partition" (Kafka), "lease", "database" (Patroni) or "none".
+# $service is "queue" (ZooKeeper), "partition" (Kafka), "lock" (a lease), "database" (Patroni) or "none".
 failover-service =
     { $service ->
         [queue] ZooKeeper
         [partition] der Controller
-        [lease] der Lease-Dienst
+        [lock] der Lease-Dienst
        *[other] der Dienst
     }
 failover-service-object =
     { $service ->
         [queue] ZooKeeper
         [partition] den Controller
-        [lease] den Lease-Dienst
+        [lock] den Lease-Dienst
        *[other] den Dienst
     }
 failover-label-cause = Was ausfiel
@@ -61,16 +61,16 @@ failover-lost-place = { $leader } verlor die Führung
 failover-problem-startup = Er hatte noch keinen Leader.
 failover-problem-crashed =
     { $service ->
-        [lease] Er erneuerte seine Lease nicht mehr.
-        [database] Er erneuerte den Leader-Key nicht mehr.
-       *[other] Seine Heartbeats blieben aus.
+        [lock] { $leader } erneuerte seine Lease nicht mehr.
+        [database] { $leader } erneuerte den Leader-Key nicht mehr.
+       *[other] Die Heartbeats von { $leader } blieben aus.
     }
 failover-problem-paused =
     { $service ->
-        [lease] Er erneuerte seine Lease nicht mehr, wie nach einem Absturz.
-        [database] Er erneuerte den Leader-Key nicht mehr, wie nach einem Absturz.
-       *[other] Seine Heartbeats blieben aus, wie nach einem Absturz.
-    }
+        [lock] { $leader } erneuerte seine Lease nicht mehr
+        [database] { $leader } erneuerte den Leader-Key nicht mehr
+       *[other] Die Heartbeats von { $leader } blieben aus
+    }, wie nach einem Absturz.
 failover-problem-frozen = Der Agent konnte weder die Führung erneuern noch die Arbeit des Knotens stoppen.
 failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Stimmberechtigten, zu wenige für einen Commit.
 failover-problem-cut-off = Die Heartbeats von { $leader } erreichten { $nodes } nicht mehr.
@@ -79,7 +79,7 @@ failover-problem-no-service =
         [queue] { $leader } erreichte ZooKeeper nicht mehr.
         [partition] { $leader } erreichte den Controller nicht mehr.
         [database] { $leader } konnte den Leader-Key nicht mehr erneuern.
-       *[lease] { $leader } konnte seine Lease nicht mehr erneuern.
+       *[lock] { $leader } konnte seine Lease nicht mehr erneuern.
     }
 failover-problem-rival = Die Leader { $leader } und { $rival } kamen in Kontakt.
 failover-problem-handover = Nichts fiel aus: Es war eine geplante Übergabe.
@@ -115,7 +115,6 @@ failover-means-timeout =
         [true] Die Verbindung blieb offen, also wartete er { $timeout } ab der letzten Nachricht.
        *[false] Sein Timer lief ab, { $timeout } nach dem letzten Heartbeat.
     }
-failover-means-retry = Sein Timer lief ab, während er keinen Leader hatte.
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
 failover-means-yielded = Er erfuhr, dass auch { $rival } führt, und gab nach.
@@ -128,7 +127,7 @@ failover-means-expired =
         [queue] Die Session von { $leader } ({ $timeout }) lief ab, was seinen Znode löschte.
         [partition] Die Session von { $leader } lief ab, { $timeout } nach dem letzten Heartbeat.
         [database] Der Leader-Key lief ab, { $timeout } nach der letzten Erneuerung.
-       *[lease] Die Lease lief ab, { $timeout } nach der letzten Erneuerung.
+       *[lock] Die Lease lief ab, { $timeout } nach der letzten Erneuerung.
     }
 failover-means-old-session =
     { $service ->
@@ -147,7 +146,7 @@ failover-means-rebalance = Er prüft regelmäßig, ob der bevorzugte Leader füh
 failover-awaits-heartbeat = Mit dem nächsten Heartbeat erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->
-        [lease] Erst muss die Lease von { $leader } ({ $timeout }) enden.
+        [lock] Erst muss die Lease von { $leader } ({ $timeout }) enden.
         [database] Erst muss der Leader-Key von { $leader } ({ $timeout }) frei werden.
        *[other] Erst muss die Session von { $leader } ({ $timeout }) enden.
     }
@@ -191,7 +190,7 @@ failover-defeat-lost =
 failover-defeat-unavailable =
     { $service ->
         [none] { $node } konnte seine Wahl nicht beenden
-        [lease] auch die Lease von { $node } musste ablaufen
+        [lock] auch die Lease von { $node } musste ablaufen
         [database] auch der Key von { $node } musste ablaufen
        *[other] auch die Session des nächsten Knotens { $node } musste ablaufen
     }
@@ -222,10 +221,16 @@ failover-obstacle-no-valid-quorum =
        *[false] erreicht
     } die Stimmberechtigten, die seine Mitgliedschaft verlangt
 failover-obstacle-service-down =
-    { $service } bestimmt den Leader und { $past ->
-        [true] war
-       *[false] ist
-    } nicht verfügbar
+    { $members ->
+        [1] { $service } bestimmt den Leader und { $past ->
+            [true] war
+           *[false] ist
+        } nicht verfügbar
+       *[other] { $service } { $past ->
+            [true] hatte
+           *[false] hat
+        } keine Mehrheit seiner { $members } Mitglieder
+    }
 failover-obstacle-service-unreachable =
     { $service } { $past ->
         [true] war
@@ -267,7 +272,7 @@ failover-won-term =
     { $service ->
         [queue] { $node } war als Nächster dran
         [partition] { $node } wurde für { $term } ernannt
-        [lease] { $node } erhielt { $term }
+        [lock] { $node } erhielt { $term }
         [database] { $node } wurde Primary
        *[none] { $node } gewann { $term }
     }
@@ -336,7 +341,7 @@ failover-progress-service =
         [queue] Der erste verbundene Client in der Warteschlange wird führen.
         [partition] Der Controller sucht ein In-Sync-Replikat.
         [database] Die Replikate vergleichen ihre Daten, und das beste holt den Leader-Key.
-       *[lease] Die erste Anfrage nach einer freien Lease bekommt sie.
+       *[lock] Die erste Anfrage nach einer freien Lease bekommt sie.
     }
 
 ## What it cost. The first sentence that applies becomes the title
@@ -381,7 +386,7 @@ failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
 
 ## Where the time went
 
-failover-phase-still-leading = Alter Leader arbeitet
+failover-phase-still-leading = Leader arbeitet noch
 failover-phase-unnoticed = Unbemerkt
 failover-phase-expiry = Warten auf Ablauf
 failover-phase-timeout = Warten auf Timeout
@@ -400,3 +405,14 @@ failover-obstacle-no-joint-quorum =
        *[false] erreicht
     } die Mehrheit der alten und der neuen Stimmberechtigten
 failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
+failover-defeat-unseated = { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
+failover-led-briefly = { $node } führte nur kurz
+failover-phase-short =
+    { $phase ->
+        [still_leading] Arbeitet
+        [blocked] Blockiert
+        [failed_attempt] Vergeblich
+        [election] Wahl
+        [synchronization] Abgleich
+       *[other] Warten
+    }

@@ -18,85 +18,17 @@ lease-rule_on-staying = L-5
 lease-term = Lease
 lease-term-held = mit
 lease-event-follows = { $at } erfährt, dass { $leader } die Lease hält.
-lease-algorithm-followers = Bisher ist diese Lease bei { $n0 } bekannt.
-lease-algorithm-no_followers = Noch kein anderer laufender Kandidat kennt diese Lease.
 lease-algorithm-only_a_pause = Ein pausierter Leader kann nicht zurücktreten. Was wird aus seinem nächsten Schreibzugriff?
 lease-algorithm-assumes = Leases setzen voraus, dass die Uhren etwa gleich schnell laufen und der Inhaber nie pausiert. Der Lease-Dienst wird als einzelner Server simuliert.
 lease-headline-waits = { $node } prüft die Lease als Nächster, in { $span }.
-lease-headline-runs = Ein anderer Knoten bekommt die Lease erst, wenn sie freigegeben oder abgelaufen ist. { $node } prüft sie als Nächster, in { $span }.
 lease-headline-before = Jeder Kandidat liest den Lease-Eintrag und versucht, die Lease zu übernehmen, wenn sie frei ist.
-lease-handover-trying = { $node } versucht, die Lease per Compare-and-Set zu übernehmen.
-lease-handover-expired = Die Lease von { $previous } ist abgelaufen. { $node } versucht, sie per Compare-and-Set zu übernehmen.
-lease-handover-granted = Das Compare-and-Set von { $node } war erfolgreich. { $node } wird Leader, falls die Antwort rechtzeitig ankommt.
-lease-handover-lock-delay = Die Lease von { $previous } ist abgelaufen, aber während des Lock-Delays von { $delay } vergibt der Dienst keine neue.
-lease-won-free = Die Lease war frei, und { $node } hat sie zuerst erhalten.
-lease-won-expired = Die Lease von { $previous } lief ab, und { $node } hat sie zuerst erhalten.
-lease-won-again = { $node } war der letzte Inhaber und hat die Lease erneut übernommen.
-lease-won-after-lock-delay = Das Lock-Delay hatte frühere Versuche blockiert.
 lease-algorithm-send_token = Lease-Nummer als Token
 lease-algorithm-needs_token = Der Inhaber sendet seine Lease-Nummer nicht mit. Schalte zuerst „Lease-Nummer als Token“ ein.
-lease-jeopardy-title = Die Session von { $node } ist gefährdet (Jeopardy)
-lease-jeopardy-details = { $node } weiß nicht, ob er die Sperre noch hält, und arbeitet erst weiter, wenn seine Session wieder sicher ist.
 
 ## Patroni's headline
 
 lease-preset_title-patroni = Patroni
-lease-patroni-primary = { $node } ist der Primary
-lease-patroni-stalled = Primary { $node } kann nicht committen
-lease-patroni-crashed = Primary { $node } ist abgestürzt
-lease-patroni-no-primary = Kein Primary
-lease-patroni-no-candidate = Kein Replikat kann übernehmen
-lease-patroni-asynchronous = Die Replikation ist asynchron, deshalb kann ein Failover bestätigte Schreibzugriffe verlieren.
-lease-patroni-standby = Nur der synchrone Standby { $node } kann übernehmen.
-lease-patroni-commits-wait = Commits warten auf den synchronen Standby { $node }, der nicht verfügbar ist. Sie laufen weiter, sobald Patroni ihn ersetzt oder austrägt.
-lease-patroni-no-standby = Es gibt keinen synchronen Standby, deshalb kann kein Replikat übernehmen.
-lease-patroni-no-standby-now = Im Moment gibt es keinen synchronen Standby. Bis Patroni einen wählt, warten Commits auf kein Replikat, und ein Failover ist nicht möglich.
-lease-patroni-paused = { $node } ist pausiert und verlängert den Leader-Key nicht.
-lease-patroni-frozen = Der Agent von { $node } ist eingefroren und kann seine Datenbank nicht herabstufen. Sie nimmt weiter Schreibzugriffe an.
-lease-patroni-frozen-synchronous = Der Agent von { $node } ist eingefroren und kann seine Datenbank nicht herabstufen. Ohne seinen Standby kann { $node } keine Schreibzugriffe bestätigen.
 lease-property-leases_do_not_overlap-violated-database = { $a } und { $b } arbeiteten gleichzeitig als Primary.
-lease-patroni-failsafe = { $node } kann den Leader-Key nicht verlängern, läuft aber dank failsafe_mode weiter, weil alle Mitglieder antworten.
-lease-patroni-cannot-renew = { $node } kann den Leader-Key nicht verlängern.
-lease-patroni-waiting = Die Replikate warten, bis der Leader-Key von { $node } abläuft.
-lease-patroni-racing = Der Leader-Key ist frei, deshalb vergleichen die Replikate ihre WAL-Positionen.
-lease-patroni-racing-synchronous = Der Leader-Key ist frei, und der synchrone Standby darf ihn übernehmen.
-lease-patroni-won-synchronous = { $node } hat übernommen, weil er der synchrone Standby war.
-lease-patroni-won-alone = { $node } hat { $previous } abgelöst, und kein anderes Replikat trat an.
-lease-patroni-won-ahead = { $node } hat übernommen, weil er das meiste WAL hatte, { $lead } mehr als { $rival }.
-lease-patroni-won-priority = { $node } hat übernommen, weil er so viel WAL wie { $rival } und eine höhere failover_priority hatte.
-lease-patroni-won-race = { $node } hat übernommen, weil er so viel WAL wie { $rival } hatte und den Key zuerst schrieb.
-lease-patroni-ahead-nofailover = { $node } hatte mehr WAL, trägt aber das Tag nofailover.
-lease-patroni-ahead-unreachable = { $node } hatte mehr WAL, hat aber nicht geantwortet.
-lease-patroni-unregistered = { $node } wurde nicht gefragt, weil sein Member-Key abgelaufen war.
-lease-patroni-lost-nothing = Beim Failover von { $previous } ging kein bestätigter Schreibzugriff verloren.
-lease-patroni-not-guaranteed = Bei asynchroner Replikation gilt das nur, wenn der neue Primary keinen Lag hatte.
-lease-patroni-lost-lag = Bestätigte Schreibzugriffe gingen verloren: { $node } lag { $lag } zurück.
-lease-patroni-lost-time = Etwaige Schreibzugriffe, die { $previous } vor oder nach der Übernahme ohne Replikation bestätigt hat (insgesamt { $time }), haben { $node } nie erreicht und sind verloren.
-lease-patroni-no-service = Ohne den Dienst kann kein Knoten den Leader-Key verlängern oder übernehmen.
-lease-patroni-yields = { $node } lässt { $rival } den Vortritt. Dieser ist der bessere Kandidat, erreicht aber den Dienst nicht.
-lease-patroni-yields-to-excluded = { $node } lässt { $rival } den Vortritt, der besser geeignet ist, aber nicht übernehmen kann.
-lease-patroni-only-standby = Nur der synchrone Standby { $node } kann übernehmen, und er ist nicht verfügbar. Bei { $nodes } können bestätigte Schreibzugriffe fehlen.
-lease-patroni-unlisted =
-    { $count ->
-        [one] { $nodes } fehlt in der Failsafe-Liste, weil sein Member-Key abgelaufen war.
-       *[other] { $nodes } fehlen in der Failsafe-Liste, weil ihre Member-Keys abgelaufen waren.
-    }
-lease-patroni-no-data =
-    { $count ->
-        [one] { $nodes } hat keine Daten und muss erst von einem Primary geklont werden.
-       *[other] { $nodes } haben keine Daten und müssen erst von einem Primary geklont werden.
-    }
-lease-patroni-lagging =
-    { $count ->
-        [one] { $nodes } liegt um mehr als maximum_lag_on_failover zurück.
-       *[other] { $nodes } liegen um mehr als maximum_lag_on_failover zurück.
-    }
-lease-patroni-nofailover =
-    { $count ->
-        [one] { $nodes } trägt das Tag nofailover.
-       *[other] { $nodes } tragen das Tag nofailover.
-    }
-lease-patroni-none-available = Kein laufendes Replikat erreicht den Dienst.
 
 ## Messages
 

@@ -25,16 +25,6 @@ paxos-bench-answers = Antworten
 paxos-algorithm-needs_writes = Phase 2 läuft nur, wenn ein Client einen Wert vorschlägt.
 paxos-headline-runs = Der Timeout von { $node } läuft als nächster ab, in { $span }, falls sich kein Leader meldet.
 paxos-headline-before = Jeder Knoten wartet auf einen Leader. Der Knoten, dessen Timer zuerst abläuft, sendet Prepare.
-paxos-headline-during = Das ist Phase 1: Prepare und Promise.
-paxos-won =
-    { $start ->
-        [timeout] { $node } hatte den ersten Timeout und gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Promises (Phase 1).
-        [later] { $rival } sendete zuerst Prepare, aber { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Promises (Phase 1).
-        [tie] Mehrere Knoten begannen gleichzeitig eine Wahl, und { $node } gewann mit einer Mehrheit: { $count } von { $total } Promises (Phase 1).
-       *[other] { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Promises (Phase 1).
-    }
-paxos-accepting = Sein Accept braucht { $needed } Acceptors und hat { $count } (Phase 2).
-paxos-accepted = Eine Mehrheit nahm dann seinen Vorschlag an (Phase 2).
 paxos-action-remove = { $who } zum Learner herabgestuft
 
 ## The headline of single-decree Paxos. $value and $wanted are the user's text.

@@ -28,14 +28,6 @@ raft-rule_on-voting = R-5
 
 ## Warum der Leader gewonnen hat
 
-raft-won =
-    { $start ->
-        [timeout] { $node } hatte den ersten Timeout und gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
-        [later] { $rival } startete zuerst eine Wahl, aber { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
-        [tie] Mehrere Knoten begannen gleichzeitig eine Wahl, und { $node } gewann mit einer Mehrheit: { $count } von { $total } Stimmen.
-        [transfer] { $rival } übergab die Führung an { $node }, der { $count } von { $total } Stimmen erhielt.
-       *[other] { $node } gewann, sobald die Mehrheit erreicht war: { $count } von { $total } Stimmen.
-    }
 
 ## Messages
 

@@ -30,16 +30,6 @@ ring-rule_on-staying = C-8
 ring-rule_on-running = C-1
 ring-algorithm-assumes = Der Ringalgorithmus setzt voraus, dass Nachrichten nie verspätet ankommen oder verloren gehen und Knoten nie pausieren. Andernfalls garantiert er nichts.
 ring-headline-before = Der Knoten, dessen Timeout zuerst abläuft, schickt seine ID um den Ring.
-ring-participants =
-    { $count ->
-        [one] { $nodes } ist Teilnehmer.
-       *[other] { $nodes } sind Teilnehmer.
-    }
-ring-headline-during = Die höchste ID wird weitergegeben, bis sie zu ihrem Knoten zurückkehrt.
-ring-won-highest = { $node } hat die höchste ID, deshalb lief sie einmal um den ganzen Ring.
-ring-won-highest-running = Nach dem Ausfall von { $higher } hatte { $node } die höchste ID, deshalb lief sie einmal um den ganzen Ring.
-ring-won-skipped = Die ID von { $node } lief um den ganzen Ring, weil alle höheren IDs ({ $higher }) übersprungen wurden.
-ring-won-alone = { $node } erreichte keinen anderen Knoten und hat sich deshalb selbst gewählt.
 
 ## Messages
 

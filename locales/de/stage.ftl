@@ -566,7 +566,6 @@ action-value-range = { $low } bis { $high }
 ## Events
 
 event-line-unknown-action = Eine Aktion wurde ausgeführt.
-event-line-not-applicable = sie war im aktuellen Zustand nicht anwendbar
 event-line-message =
     { $vowel ->
         [true] die Nachricht { $name }

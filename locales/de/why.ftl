@@ -38,28 +38,6 @@ why-question-unknown-property = Welche Sicherheitseigenschaft?
 
 ## The short answer
 
-why-summary-start = Der Cluster startete ohne Leader.
-why-summary-crashed = Leader { $node } stürzte ab.
-why-summary-paused = Leader { $node } wurde pausiert und verstummte.
-why-summary-cut =
-    { $has_ended ->
-        [true] Leader { $node } verlor den Kontakt zu anderen Knoten und trat zurück.
-       *[false] Leader { $node } verlor den Kontakt zu anderen Knoten.
-    }
-why-summary-stepped-down = Leader { $node } trat zurück.
-why-summary-was-leader = { $node } war Leader{ $in_term }.
-why-summary-timed-out = { $node } wartete { $duration } auf einen Leader und startete dann eine Wahl.
-why-summary-disconnected = { $node } verlor die Verbindung zu { $peer } und startete eine Wahl.
-why-summary-prompted = Nach einer Nachricht von { $peer } kandidierte { $node }.
-why-summary-booted = { $node } begann gleich nach dem Start eine Wahl.
-why-summary-won-at-service = Der Dienst machte { $node }{ $in_term } zum Leader.
-why-summary-won-majority = Eine Mehrheit machte { $node }{ $in_term } zum Leader.
-why-summary-won-by-id = { $node } gewann mit der höchsten ID unter den erreichbaren Knoten.
-why-summary-outlasted = { $successor } ist nicht mehr Leader, und { $node } ist nie zurückgetreten.
-why-summary-took-over = { $node } übernahm als Leader{ $in_term }.
-why-summary-unaware = { $node } weiß davon nichts und hält sich weiter für den Leader.
-why-summary-sold-twice = { $node } schrieb trotzdem in den Store, der den Leader nicht prüft, also verkauften beide Platz { $number }.
-why-summary-rejected = { $node } schrieb trotzdem, aber der Store lehnte ab: Token { $comparison }.
 
 ## Remarks on an event
 
@@ -90,7 +68,6 @@ why-candidate-waits-for = Er wartet auf { $node }.
 why-no-known-leader = { $node } kennt keinen Leader und ist gerade kein Kandidat.
 why-timer-expires = Sein Timer ({ $timer }) läuft in { $duration } ab, wenn er nicht vorher zurückgesetzt wird.
 why-vote-count = { $node } hat { $count } von { $needed } nötigen { $unit }.
-why-phase = { $phase }: { $details }
 why-votes-for = { $node } stimmt für { $candidate }.
 why-election-in-progress = Die Wahl von { $node } läuft noch.
 why-own-vote-not-persisted = Seine eigene Stimme ist noch nicht persistiert.
@@ -100,27 +77,10 @@ why-node-paused = { $node } pausiert.
 
 ## Stale and multiple leaders
 
-why-multiple-leaders = { $count } Knoten halten sich für den Leader: { $nodes }. { $details }
-why-at-most-one-leader = Im Moment hält sich höchstens ein Knoten für den Leader.
 why-unaware-of-new-leader = { $node } hat nicht erfahren, dass auch { $leader } Leader geworden ist.
-why-paused-unaware = { $node } pausiert und verarbeitet deshalb weder Nachrichten noch Timeouts.
-why-unreachable = Kein laufender Knoten erreicht { $node }.
-why-still-reachable = { $node } kann noch Nachrichten von { $others } empfangen.
-why-check-quorum-off = CheckQuorum ist aus, also prüft der Leader nie, ob noch eine Mehrheit antwortet.
-why-check-quorum-on = CheckQuorum ist an, also tritt der Leader zurück, wenn er innerhalb eines Election-Timeouts nichts von einer Mehrheit hört.
 
 ## No leader
 
-why-too-few-up =
-    { $up ->
-        [one] Nur { $up } von { $total } { $members } läuft, für ein Quorum sind { $quorum } nötig.
-       *[other] Nur { $up } von { $total } { $members } laufen, für ein Quorum sind { $quorum } nötig.
-    }
-why-too-few-connected = Kein Knoten erreicht mehr als { $count } der { $total } stimmberechtigten Knoten, sich selbst eingeschlossen. Für ein Quorum sind { $quorum } nötig.
-why-no-candidate-yet = Noch hat kein Knoten eine Wahl gestartet. { $next }
-why-no-candidate-or-timer = Es läuft weder eine Wahl noch ein Timeout.
-why-leader-paused = { $node } hält sich für den Leader, pausiert aber.
-why-no-leader-so-far = In diesem Lauf wurde noch kein Leader gewählt.
 
 ## Uncommitted entries
 

@@ -29,26 +29,6 @@ zab-algorithm-assumes = Zab setzt FIFO-Verbindungen voraus und dass eine Mehrhei
 zab-headline-runs = { $node } wechselt zu LOOKING, wenn die Verbindung zum Leader abbricht oder er noch { $span } schweigt.
 zab-headline-before = Die Server tauschen Stimmen aus, bis sich ein Quorum auf einen Leader einigt.
 zab-action-remove = { $who } zum Observer herabgestuft
-zab-phase-election = Wahlphase
-zab-phase-discovery = Discovery-Phase
-zab-phase-synchronization = Sync-Phase
-zab-voting = Stimmen werden nach Epoche, zxid und Server-ID verglichen.
-zab-not-voting-yet = { $node } hat den höchsten Rang, ist aber noch nicht wieder in LOOKING und stimmt daher noch nicht ab.
-zab-settling = Ein Quorum ist für { $node } und wartet, ob eine bessere Stimme eintrifft.
-zab-quorum-elsewhere = { $witness } hat ein Quorum für { $node } gezählt, aber { $node } hat erst { $count } der { $needed } nötigen Stimmen.
-zab-discovering = { $node } hat die Wahl gewonnen und braucht eine neue Epoche. Er hat { $count } der { $needed } nötigen Bestätigungen.
-zab-syncing = { $node } hat die Wahl gewonnen. Mit ihm müssen { $needed } Server seine Historie bestätigen (bisher { $count }).
-zab-won = { $node } hatte den höchsten Rang.
-zab-stalled = Die Wahl steckt fest
-zab-stalled-details = Jeder Server, der ein Quorum erreicht ({ $nodes }), stimmt für { $node }. Dieser hat den höheren Rang, erreicht aber keines.
-zab-won-without-best = { $best } lag vorn, bekam aber kein Quorum. Deshalb gewann { $node }.
-zab-beats-by-epoch = Die bisherige Epoche entscheidet: { $epoch } bei { $node } schlägt { $rival_epoch } bei { $rival }.
-zab-beats-by-zxid = Die bisherige Epoche ({ $epoch }) ist gleich, also entscheidet die letzte zxid: { $zxid } bei { $node } schlägt { $rival_zxid } bei { $rival }.
-zab-beats-by-id =
-    { $two ->
-        [true] Bei { $nodes } sind bisherige Epoche und letzte Transaktions-ID (zxid) gleich, also gewinnt die höhere Server-ID.
-       *[false] Bei { $nodes } sind bisherige Epoche und letzte Transaktions-ID (zxid) gleich, also gewinnt die höchste Server-ID.
-    }
 
 ## Rule numbers that explanations cite. Do not translate.
 

@@ -32,25 +32,10 @@ zookeeper-rule_on-running = K-3
 # The name of this algorithm's counterpart to a term, and the preposition before it: "with token 3".
 zookeeper-term = Token
 zookeeper-term-held = mit
-zookeeper-algorithm-followers = Dahinter in der Warteschlange: { $n0 }.
 zookeeper-algorithm-only_a_pause = Ein pausierter Leader kann nicht zurücktreten. Was wird aus seinem nächsten Schreibzugriff?
-zookeeper-algorithm-leader_lost = Sein ephemerer Znode konnte nur so lange bestehen wie seine Session.
 zookeeper-algorithm-assumes = Das ZooKeeper-Ensemble aus drei Servern wird mitsimuliert. Nur seine eigene Leader-Wahl ist zu einem Ausfall mit einstellbarer Dauer vereinfacht.
 zookeeper-headline-waits = Der Client mit dem niedrigsten Znode wird Leader.
-zookeeper-headline-runs = Der nächste Client in der Warteschlange kann übernehmen, falls die Session des alten Leaders abläuft oder er seinen Znode löscht.
 zookeeper-headline-before = Jeder Client legt einen ephemeren sequenziellen Znode an. Der Client mit der niedrigsten Nummer wird Leader.
-zookeeper-handover-empty = Die Warteschlange ist leer. Der erste Client, der einen Znode anlegt, wird Leader.
-zookeeper-handover-stopped = { $node } steht vorn in der Warteschlange, läuft aber nicht. Er behält den Platz, bis seine Session abläuft.
-zookeeper-handover-expired = Die Session von { $previous } lief ab, also hat ZooKeeper den Znode gelöscht. { $node } wartet auf ein Watch-Event.
-zookeeper-handover-deleted = Der Znode von { $previous } wurde gelöscht. { $node } wartet auf ein Watch-Event.
-zookeeper-handover-listing = Der Watch von { $node } hat ausgelöst. { $node } prüft mit getChildren, ob sein Znode jetzt der niedrigste ist.
-zookeeper-handover-first = Der Znode von { $previous } ist gelöscht. { $node } übernimmt, falls er sieht, dass sein Znode der niedrigste ist.
-zookeeper-split-brain = Die Session von { $node } ist abgelaufen und sein Znode gelöscht, aber { $node } weiß das noch nicht (Split Brain).
-zookeeper-split-brain-paused = { $node } ist pausiert und weiß nicht, dass seine Session abgelaufen und sein Znode gelöscht ist (Split Brain).
-zookeeper-token = Token { $token } stammt vom Transaktionszähler von ZooKeeper und wächst daher mit jedem neuen Leader.
-zookeeper-won = { $node } stand vorn in der Warteschlange: Sein Znode hatte die niedrigste Sequenznummer ({ $sequence }).
-zookeeper-won-after-watch = Znode { $deleted } wurde gelöscht, also hatte { $node } die niedrigste Sequenznummer ({ $sequence }).
-zookeeper-kept-session = { $node } war vor Ablauf seiner Session wieder verbunden und behielt daher seinen Znode und Token { $token }.
 zookeeper-action-timeout_now = die Session von { $who } beendet
 
 ## Client requests

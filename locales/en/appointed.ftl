@@ -42,25 +42,7 @@ appointed-term = epoch
 appointed-algorithm-shared_timeout = The controller applies the same session timeout to every broker.
 appointed-algorithm-assumes = A controller appoints the leader. The controller's own election is not simulated, and a restarted controller counts as a new one.
 appointed-headline-waits = The controller can appoint a broker once it receives its heartbeats.
-appointed-headline-runs = If the old leader's session times out, the controller looks for a successor.
 appointed-headline-before = The controller appoints a leader from the in-sync replicas (ISR).
-appointed-handover = The controller has appointed { $node } for epoch { $epoch }. { $node } starts leading when it receives LeaderAndIsr.
-appointed-won-first_in_sync = The controller picked { $node }, the first live broker among the in-sync replicas (ISR).
-appointed-won-after-expiry = { $previous }'s session expired, so the controller picked { $node }, the first live broker among the in-sync replicas (ISR).
-appointed-won-unclean = No in-sync replica was alive, so the controller picked { $node }, the first live broker, in an unclean election.
-appointed-won-preferred = { $node } is the preferred leader and is in sync again, so the controller moved leadership back to it.
-appointed-won-on-request = The controller moved leadership to { $node }, an in-sync replica, at an operator's request.
-appointed-won-from_elr = No in-sync replica was alive, so the controller picked { $node }, an eligible leader replica (ELR) with every committed record.
-appointed-won-last_known = The ISR and the ELR were both empty, so the controller picked { $node }, the last known leader.
-appointed-offline-isr = The partition is offline until { $node }, the last in-sync replica, returns. Any other broker may lack committed records.
-appointed-offline-elr = The ISR is empty, and the controller hears from no eligible leader replica (ELR: { $nodes }). Any other broker may lack committed records.
-appointed-offline-last_known = The ISR and the ELR are both empty. The partition is offline until { $node }, the last known leader, returns.
-appointed-offline-excluded =
-    { $count ->
-        [one] { $nodes } is outside the ISR, and unclean election is off.
-       *[other] { $nodes } are outside the ISR, and unclean election is off.
-    }
-appointed-offline-no_broker = The controller hears from no broker. With unclean leader election, it will appoint the first one that returns.
 
 ## Messages
 

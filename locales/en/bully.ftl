@@ -37,29 +37,6 @@ bully-rule_on-running = B-1
 bully-algorithm-assumes = Bully assumes that messages are never delayed or lost and that nodes never pause. If these assumptions don't hold, the algorithm provides no guarantees.
 bully-preset_title-standby = Primary and standby
 bully-headline-before = The first node to time out sends an Election message to every node with a higher ID.
-bully-answered =
-    { $count ->
-        [one] { $nodes } got an OK and awaits the winner.
-       *[other] { $nodes } got an OK and await the winner.
-    }
-bully-unanswered =
-    { $count ->
-        [one] { $nodes } has no OK yet.
-       *[other] { $nodes } have no OK yet.
-    }
-bully-how-to-win = A candidate wins if no higher ID answers with OK.
-bully-how-to-win-quorum = A candidate wins if no higher ID answers with OK, and it has a quorum of { $quorum } nodes.
-bully-no-quorum = No candidate can win, because none can reach a quorum of { $quorum } nodes.
-bully-won-highest = { $node } won because it has the highest ID in the cluster.
-bully-won-highest-running =
-    { $count ->
-        [one] { $node } won because it had the highest ID among the live nodes. { $higher } was down and didn't answer.
-       *[other] { $node } won because it had the highest ID among the live nodes. { $higher } were down and didn't answer.
-    }
-bully-won-unanswered = { $node } won because no OK from a node with a higher ID ({ $higher }) reached it in time.
-bully-won-discovery = { $node } ranked highest among the nodes that found each other in a round of pings.
-bully-won-listed-first = { $node } is the primary because it is listed first.
-bully-won-silence = { $node } appointed itself primary without asking any other node.
 
 ## Messages
 

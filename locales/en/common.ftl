@@ -116,7 +116,6 @@ common-event-unknown = { $at } tells the client that the outcome is unknown: { $
 common-event-write_lost = The write "{ $value }" is lost. The client received an acknowledgment, but no node has the write anymore.
 common-event-write_lost-led = The write "{ $value }" is lost. The client received an acknowledgment, but leader { $at } doesn't have the write.
 common-event-write_found = The lost write "{ $value }" reappears because the new leader, { $at }, still has a copy.
-common-event-not_acted = The action had no effect: { $why }.
 
 ## The leader's workload
 

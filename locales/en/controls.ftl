@@ -31,7 +31,6 @@ hint-course = Or take the course
 hint-finished = The election chose a leader, but fencing protected the store. Is that true of other algorithms too?
 hint-compare = Compare two algorithms
 hint-watch = Watch what happens.
-hint-heal-no-harm = In this algorithm, an isolated leader steps down in time.
 hint-play = The run is paused.
 hint-explore = You can also swipe across links to cut them.
 hint-click = Click
@@ -130,7 +129,6 @@ announce-redone = Action redone.
 ## Notices
 
 notice-no-milestone = No matching milestone was found. The search covers only the next two minutes of the run.
-notice-no-effect = The action had no effect: { $reason }.
 notice-run-branched = Acting after a rewind started a new run. The original is under More, as { $name }.
 notice-full-screen-blocked = The browser blocked full-screen mode.
 # Completes "using ..." after an invalid speed in a URL.

@@ -1,18 +1,18 @@
 ## A failover is told in rows, each with a title and at most two short sentences
 
-# $service is "queue" (ZooKeeper), "partition" (Kafka), "lease", "database" (Patroni) or "none".
+# $service is "queue" (ZooKeeper), "partition" (Kafka), "lock" (a lease), "database" (Patroni) or "none".
 failover-service =
     { $service ->
         [queue] ZooKeeper
         [partition] the controller
-        [lease] the lease service
+        [lock] the lease service
        *[other] the service
     }
 failover-service-object =
     { $service ->
         [queue] ZooKeeper
         [partition] the controller
-        [lease] the lease service
+        [lock] the lease service
        *[other] the service
     }
 failover-label-cause = What broke
@@ -61,16 +61,16 @@ failover-lost-place = { $leader } lost the leadership
 failover-problem-startup = It had no leader yet.
 failover-problem-crashed =
     { $service ->
-        [lease] It stopped renewing its lease.
-        [database] It stopped renewing the leader key.
-       *[other] Its heartbeats stopped.
+        [lock] { $leader } stopped renewing its lease.
+        [database] { $leader } stopped renewing the leader key.
+       *[other] { $leader }'s heartbeats stopped.
     }
 failover-problem-paused =
     { $service ->
-        [lease] It stopped renewing its lease, as if it had crashed.
-        [database] It stopped renewing the leader key, as if it had crashed.
-       *[other] Its heartbeats stopped, as if it had crashed.
-    }
+        [lock] { $leader } stopped renewing its lease
+        [database] { $leader } stopped renewing the leader key
+       *[other] { $leader }'s heartbeats stopped
+    }, as if it had crashed.
 failover-problem-frozen = The agent could neither renew the leadership nor stop the node's work.
 failover-problem-no-quorum = { $leader } was left with { $reached } of { $total } voters, too few to commit.
 failover-problem-cut-off = { $leader }'s heartbeats no longer reached { $nodes }.
@@ -79,7 +79,7 @@ failover-problem-no-service =
         [queue] { $leader } could no longer reach ZooKeeper.
         [partition] { $leader } could no longer reach the controller.
         [database] { $leader } could no longer renew the leader key.
-       *[lease] { $leader } could no longer renew its lease.
+       *[lock] { $leader } could no longer renew its lease.
     }
 failover-problem-rival = Leaders { $leader } and { $rival } came into contact.
 failover-problem-handover = Nothing failed: this was a planned handover.
@@ -105,7 +105,7 @@ failover-silence-late = the next message came too late
 ## Who noticed
 
 failover-noticed = { $node } noticed after { $time }
-failover-went-first = { $node } went first, after { $time }
+failover-went-first = { $node } acted after { $time }
 failover-reacted = { $node } reacted first
 failover-acted = { $node } didn't wait for a timeout
 failover-unnoticed = Not noticed yet
@@ -115,7 +115,6 @@ failover-means-timeout =
         [true] The connection stayed open, so it waited for { $timeout } after the last message.
        *[false] Its timer ran out, { $timeout } after the last heartbeat.
     }
-failover-means-retry = Its timer ran out while it had no leader.
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
 failover-means-yielded = It heard that { $rival } leads too, and gave way.
@@ -128,7 +127,7 @@ failover-means-expired =
         [queue] { $leader }'s { $timeout } session expired, which deleted its znode.
         [partition] { $leader }'s session expired, { $timeout } after its last heartbeat.
         [database] The leader key expired, { $timeout } after its last renewal.
-       *[lease] The lease expired, { $timeout } after its last renewal.
+       *[lock] The lease expired, { $timeout } after its last renewal.
     }
 failover-means-old-session =
     { $service ->
@@ -147,7 +146,7 @@ failover-means-rebalance = It checks regularly whether the preferred leader lead
 failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->
-        [lease] { $leader }'s { $timeout } lease has to end first.
+        [lock] { $leader }'s { $timeout } lease has to end first.
         [database] { $leader }'s { $timeout } leader key has to expire or be released first.
        *[other] { $leader }'s { $timeout } session has to end first.
     }
@@ -191,7 +190,7 @@ failover-defeat-lost =
 failover-defeat-unavailable =
     { $service ->
         [none] { $node } couldn't finish its election
-        [lease] { $node }'s lease had to expire too
+        [lock] { $node }'s lease had to expire too
         [database] { $node }'s key had to expire too
        *[other] { $node }, next in line, had to time out too
     }
@@ -222,10 +221,16 @@ failover-obstacle-no-valid-quorum =
        *[false] reaches
     } the voters that its membership requires
 failover-obstacle-service-down =
-    { $service }, which picks the leader, { $past ->
-        [true] was
-       *[false] is
-    } unavailable
+    { $members ->
+        [1] { $service }, which picks the leader, { $past ->
+            [true] was
+           *[false] is
+        } unavailable
+       *[other] { $service } { $past ->
+            [true] had
+           *[false] has
+        } no majority of its { $members } members
+    }
 failover-obstacle-service-unreachable =
     no running node { $past ->
         [true] could
@@ -267,7 +272,7 @@ failover-won-term =
     { $service ->
         [queue] { $node } was next in the queue
         [partition] { $node } was appointed for { $term }
-        [lease] { $node } acquired { $term }
+        [lock] { $node } acquired { $term }
         [database] { $node } was promoted
        *[none] { $node } won { $term }
     }
@@ -336,7 +341,7 @@ failover-progress-service =
         [queue] The first connected client in the queue will lead.
         [partition] The controller is looking for an in-sync replica.
         [database] The replicas compare their data, and the best one claims the leader key.
-       *[lease] The first request for a free lease will get it.
+       *[lock] The first request for a free lease will get it.
     }
 
 ## What it cost. The first sentence that applies becomes the title
@@ -381,7 +386,7 @@ failover-cost-overlap = Two nodes led at once for { $time }.
 
 ## Where the time went
 
-failover-phase-still-leading = Old leader works on
+failover-phase-still-leading = Leader still works
 failover-phase-unnoticed = Unnoticed
 failover-phase-expiry = Waiting for expiry
 failover-phase-timeout = Waiting for a timeout
@@ -400,3 +405,14 @@ failover-obstacle-no-joint-quorum =
        *[false] reaches
     } a majority of both the old and the new voters
 failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
+failover-defeat-unseated = { $node } won, but a rival's higher { $term_word } unseated it
+failover-led-briefly = { $node } led only briefly
+failover-phase-short =
+    { $phase ->
+        [still_leading] Working
+        [blocked] Blocked
+        [failed_attempt] Failed
+        [election] Election
+        [synchronization] Sync
+       *[other] Waiting
+    }

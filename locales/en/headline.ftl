@@ -6,29 +6,13 @@ headline-violation = { $property } violated
 headline-violation-no-details = This safety property no longer holds.
 headline-violation-line = { $property } violated: { $details }
 headline-violation-line-quoted = “{ $property }” was violated: { $details }
-headline-store-still-corrupted = The store is still corrupted.
 headline-acknowledged-writes-lost =
     { $count ->
         [one] An acknowledged write was lost.
        *[other] { $count } acknowledged writes were lost.
     }
 headline-all-down = All nodes are down
-headline-all-down-hint = Restart a node to continue.
 headline-multiple-leaders = { $count } leaders: { $leaders }
-# $two is true when there are exactly two leaders.
-headline-same-term =
-    { $two ->
-        [true] Both claim { $term_word } { $term }.
-       *[false] They all claim { $term_word } { $term }.
-    }
-headline-no-quorum-required = Each of them considers itself the leader (split brain).
-headline-rival-paused = { $node } is paused, so it can neither act as leader nor step down.
-headline-neither-has-quorum = Neither can reach a quorum.
-headline-none-has-quorum = None of them can reach a quorum.
-headline-only-one-has-quorum = Only { $node } can reach a quorum.
-headline-highest-term-wins = { $node } has the newest { $term_word }. A stale leader steps down once it learns of that.
-headline-both-writing = Both are writing to the store.
-headline-several-writing = Several leaders are writing to the store.
 headline-damage-seat = Seat { $number } was sold twice
 headline-damage-job = Job { $number } ran twice
 headline-damage-offset = Offset { $number } was written twice
@@ -36,22 +20,14 @@ headline-damage-stale-write = { $node } made a stale write
 headline-rivals-seat = { $old } decided to sell seat { $number } without knowing of { $new }, which sold it too.
 headline-rivals-job = { $old } decided to start job { $number } without knowing of { $new }, which started it too.
 headline-rivals-offset = { $old } decided to write offset { $number } without knowing of { $new }, which wrote it too.
-headline-rivals-equal = { $old } and { $new } each acted as the leader.
-headline-matching-votes = { $node } has seen { $count } of the { $needed } votes that must name the same server.
 headline-damage-unchecked = The store doesn't check who leads.
-headline-damage-without-quorum = { $node } can't commit to the cluster's log, but it can still write to the store, which doesn't check who leads.
 headline-fenced-seat = Fencing stopped the double sale
 headline-fenced-job = Fencing stopped the duplicate job
 headline-fenced-offset = Fencing stopped the conflicting record
 headline-fenced-write = Fencing stopped the stale write
-headline-seat-was-sold = { $node } had already sold seat { $number }.
-headline-seat-was-free = Seat { $number } was still free, but { $node } had lost the right to sell it.
 headline-token-is-term = Each write carries its leader's { $term_word } as a token.
 headline-token-grows = Each new leader writes with a higher token.
 headline-token-from-store = The store issues the tokens, so only the leader that asked last can write.
-headline-token-registered = { $node } has already registered token { $token }, so only { $node } may write now.
-headline-failover = The failover took { $time }.
-headline-leaderless-gap = No node led for { $time }.
 # $reason is one of the causes below, or the algorithm's own reason.
 headline-stepped-down = { $node } stepped down: { $reason }.
 headline-steps-down = { $node } steps down: { $reason }.
@@ -64,87 +40,23 @@ headline-cause-ordered = an operator told it to
 headline-cause-replaced = the controller had appointed { $leader }
 headline-cause-dismissed = the controller had taken the partition offline
 headline-cause-unstated = the algorithm gave no reason
-headline-motive-started = { $node } had begun an election on startup.
-headline-motive-ordered = An operator had made { $node } start an election.
-headline-motive-prompted = { $from } had prompted { $node } to start an election.
-headline-motive-cut = { $node } had timed out because the link from { $leader } was cut.
-headline-motive-silence = { $node } had timed out waiting for { $leader }.
-headline-motive-timeout = { $node } had timed out without hearing from a leader.
-headline-restarted = { $node } has restarted.
 headline-the-store = the store
 headline-link-cut = The link between { $a } and { $b } is cut.
-headline-links-cut = The links { $links } are cut.
 headline-many-links-cut = { $count } links are cut.
-headline-direction = from { $from } to { $to }
 headline-link-cut-one-way = The link from { $from } to { $to } is cut in that direction only.
-headline-many-links-cut-one-way = { $count } links are cut in one direction only.
-headline-service-stopped =
-    { $count ->
-        [one] No node can take over while { $servers } isn't running.
-       *[other] No node can take over while { $servers } aren't running.
-    }
-headline-service-unreachable =
-    { $count ->
-        [one] { $nodes } is cut off from the service.
-       *[other] { $nodes } are cut off from the service.
-    }
-headline-followers-unreached =
-    { $count ->
-        [one] { $nodes } no longer hears from the leader and will time out if that lasts.
-       *[other] { $nodes } no longer hear from the leader and will time out if that lasts.
-    }
-headline-followers-cut-off =
-    { $count ->
-        [one] { $nodes } still follows the leader, but is cut off from it.
-       *[other] { $nodes } still follow the leader, but are cut off from it.
-    }
 headline-store-rejected = The store rejected { $node }'s write: token { $comparison }.
-headline-store-rejected-earlier =
-    { $count ->
-        [one] The store rejected one stale write.
-       *[other] The store rejected { $count } stale writes.
-    }
-headline-leader-paused = The leader is paused and doesn't know it. { $next }
-headline-no-followers = The leader has no followers.
 headline-followers =
     { $count ->
         [one] { $nodes } follows the leader.
        *[other] The followers are { $nodes }.
     }
-headline-late-write = A write from the old leader, { $node }, is on its way to the store.
 headline-not-running =
     { $names } { $count ->
         [one] isn't
        *[other] aren't
     } running.
-headline-not-following = Not following yet: { $nodes }.
-headline-uninformed =
-    { $count ->
-        [one] { $nodes } hasn't heard from the new leader.
-       *[other] { $nodes } haven't heard from the new leader.
-    }
 headline-isolated-candidate = { $node } has started an election{ $in_term } but can't reach a quorum.
-headline-leader-unreachable =
-    { $all_vote ->
-        [true] No node hears from { $leader }
-       *[false] No other voter hears from { $leader }
-    }
-headline-leader-receives-nothing = { $leader } hears from no other voter
-# $members is one of the next two messages.
-headline-leader-lacks-quorum =
-    { $inbound ->
-        [true] The leader hears from { $count } of { $total } { $members }, including itself. It can't commit without a quorum of { $quorum }.
-       *[false] The leader reaches { $count } of { $total } { $members }, including itself. It can't commit without a quorum of { $quorum }.
-    }
-headline-nodes = nodes
-headline-voters = voters
 headline-no-quorum = No quorum
-headline-too-few-up =
-    { $up ->
-        [one] Only { $up } of { $total } { $members } is up. An election requires { $quorum }.
-       *[other] Only { $up } of { $total } { $members } are up. An election requires { $quorum }.
-    }
-headline-too-few-connected = Counting itself, each node can reach at most { $count } of { $total } { $members }. An election requires { $quorum }.
 headline-regions-down =
     { $count ->
         [one] { $regions } is down.
@@ -172,7 +84,6 @@ headline-leader-crashed =
         [true] Primary
        *[false] Leader
     } { $leader } crashed
-headline-crash-undetected = The other nodes haven't noticed yet. { $next }
 headline-no-leader =
     { $database ->
         [true] No primary
@@ -182,44 +93,13 @@ headline-no-leader-yet = { $count } nodes, no leader yet
 headline-no-timers = No node is acting as leader.
 headline-scripted-timeout = The scenario will make a node time out.
 headline-election = Election
-headline-election-in-term = Election{ $in_term }
 headline-pre-vote = { $node } starts a PreVote round
-headline-candidates =
-    { $count ->
-        [one] { $nodes } is a candidate.
-       *[other] { $nodes } are candidates.
-    }
-# $unit is what the candidate counts: "votes", "promises". $for_leader is empty or the next message.
-headline-vote-count = { $node } has { $count } of the { $needed } { $unit } needed.
 headline-asking = { $node } is asking for { $unit }
 headline-votes-to-lead = { $node } has { $count } of the { $needed } { $unit } needed to lead{ $in_term }.
 headline-refused = { $voter } refused to vote for { $node }: { $reason }.
-headline-refused-for-log =
-    { $count ->
-        [one] Its log is more up to date.
-       *[other] Their logs are more up to date.
-    }
-headline-pre-vote-pending = { $node } has timed out and is asking for pre-votes.
 headline-election-lost = { $node } lost the election
-headline-election-lost-details = { $refusals } { $node } can no longer get { $needed } { $unit }.
 headline-joint-vote-count = { $node } has { $counts }.
-headline-reply-in-flight =
-    { $count ->
-        [one] { $nodes }'s reply is in flight.
-       *[other] The replies from { $nodes } are in flight.
-    }
 headline-split-vote = Split vote{ $in_term }
-headline-split-vote-tied =
-    { $count ->
-        [one] { $nodes } have { $count } vote each
-       *[other] { $nodes } have { $count } votes each
-    }
-headline-split-vote-share =
-    { $count ->
-        [one] { $node } has { $count } vote
-       *[other] { $node } has { $count } votes
-    }
-headline-split-vote-details = { $counts }. No candidate can get { $needed } votes, so the next timeout starts a new election.
 
 ## Headline: membership, disabled rules and reads
 
@@ -260,9 +140,6 @@ panel-badge-split-brain = Split brain
 panel-badge-corruption = Data corrupted
 panel-badge-violation = Safety violation
 panel-why = Why?
-# $in_term is empty or a phrase such as " in term 3" or " with lease 3".
-announce-leader = { $node } is the leader{ $in_term }.
-announce-election = { $node } starts an election{ $in_term }.
 announce-ballot = { $node } sends Prepare{ $in_term }.
 announce-paused = Paused at { $ms } ms.
 announce-warning = Warning: { $title }. { $detail }

@@ -18,85 +18,17 @@ lease-rule_on-staying = L-5
 lease-term = lease
 lease-term-held = with
 lease-event-follows = { $at } learns that { $leader } holds the lease.
-lease-algorithm-followers = So far, this lease has been seen by { $n0 }.
-lease-algorithm-no_followers = No other running candidate knows of this lease yet.
 lease-algorithm-only_a_pause = A paused leader can't step down. What happens to its next write?
 lease-algorithm-assumes = Leases assume that clocks run at about the same rate and that the holder is never paused. The lease service is simulated as a single server.
 lease-headline-waits = { $node } will be the next to check the lease, in { $span }.
-lease-headline-runs = Another node can take the lease only once it is released or expires. { $node } checks it next, in { $span }.
 lease-headline-before = Each candidate reads the lease record and tries to acquire the lease if it is free.
-lease-handover-trying = { $node } is trying to acquire the lease with a compare-and-set.
-lease-handover-expired = { $previous }'s lease has expired. { $node } is trying to acquire it with a compare-and-set.
-lease-handover-granted = { $node }'s compare-and-set succeeded. { $node } starts leading if the reply arrives in time.
-lease-handover-lock-delay = { $previous }'s lease has expired, but the service grants no new one during the lock delay of { $delay }.
-lease-won-free = The lease was free, and { $node } was the first to acquire it.
-lease-won-expired = { $previous }'s lease expired, and { $node } was the first to acquire it.
-lease-won-again = { $node } was the last holder and reacquired the lease.
-lease-won-after-lock-delay = The lock delay had blocked earlier attempts.
 lease-algorithm-send_token = Use lease number as token
 lease-algorithm-needs_token = The holder isn't sending its lease number with its writes. Turn on “Use lease number as token” first.
-lease-jeopardy-title = { $node }'s session is in jeopardy
-lease-jeopardy-details = { $node } can't tell whether it still holds the lock, so it stops working until its session is safe again.
 
 ## Patroni's headline
 
 lease-preset_title-patroni = Patroni
-lease-patroni-primary = { $node } is the primary
-lease-patroni-stalled = Primary { $node } can't commit
-lease-patroni-crashed = Primary { $node } crashed
-lease-patroni-no-primary = No primary
-lease-patroni-no-candidate = No replica can be promoted
-lease-patroni-asynchronous = Replication is asynchronous, so a failover can lose acknowledged writes.
-lease-patroni-standby = Only the synchronous standby, { $node }, can take over.
-lease-patroni-commits-wait = Commits are waiting for the synchronous standby, { $node }, which is unavailable. They continue once Patroni replaces or drops it.
-lease-patroni-no-standby = There is no synchronous standby, so no replica can take over.
-lease-patroni-no-standby-now = There is no synchronous standby at the moment. Until Patroni picks one, commits don't wait for a replica, and no failover is possible.
-lease-patroni-paused = { $node } is paused and doesn't renew the leader key.
-lease-patroni-frozen = { $node }'s agent is frozen and can't demote its database, which keeps accepting writes.
-lease-patroni-frozen-synchronous = { $node }'s agent is frozen and can't demote its database. Without its standby, { $node } can't acknowledge writes.
 lease-property-leases_do_not_overlap-violated-database = { $a } and { $b } both acted as primary at the same time.
-lease-patroni-failsafe = { $node } can't renew the leader key, but failsafe_mode keeps it running because every member answers it.
-lease-patroni-cannot-renew = { $node } can't renew the leader key.
-lease-patroni-waiting = The replicas wait for { $node }'s leader key to expire.
-lease-patroni-racing = The leader key is free, so the replicas compare their WAL positions.
-lease-patroni-racing-synchronous = The leader key is free, and the synchronous standby may claim it.
-lease-patroni-won-synchronous = { $node } was promoted because it was the synchronous standby.
-lease-patroni-won-alone = { $node } was promoted to replace { $previous }, and no other replica competed.
-lease-patroni-won-ahead = { $node } was promoted because it had the most WAL, { $lead } more than { $rival }.
-lease-patroni-won-priority = { $node } was promoted because it had as much WAL as { $rival } and a higher failover_priority.
-lease-patroni-won-race = { $node } was promoted because it had as much WAL as { $rival } and acquired the key first.
-lease-patroni-ahead-nofailover = { $node } had more WAL but is tagged nofailover.
-lease-patroni-ahead-unreachable = { $node } had more WAL but didn't answer.
-lease-patroni-unregistered = { $node } wasn't asked, because its member key had expired.
-lease-patroni-lost-nothing = No acknowledged write was lost in the failover from { $previous }.
-lease-patroni-not-guaranteed = With asynchronous replication, that holds only if the new primary had no lag.
-lease-patroni-lost-lag = Acknowledged writes were lost: { $node } was { $lag } behind.
-lease-patroni-lost-time = Any writes that { $previous } acknowledged without replication, before or after the promotion ({ $time } in total), never reached { $node } and are lost.
-lease-patroni-no-service = Without the service, no node can renew or acquire the leader key.
-lease-patroni-yields = { $node } yields to { $rival }, which is the better candidate but can't reach the service.
-lease-patroni-yields-to-excluded = { $node } yields to { $rival }, which is the better candidate but can't take over.
-lease-patroni-only-standby = Only the synchronous standby, { $node }, can take over, and it is unavailable. { $nodes } may lack acknowledged writes.
-lease-patroni-unlisted =
-    { $count ->
-        [one] { $nodes } isn't on the failsafe list, because its member key had expired.
-       *[other] { $nodes } aren't on the failsafe list, because their member keys had expired.
-    }
-lease-patroni-no-data =
-    { $count ->
-        [one] { $nodes } has no data and must be cloned from a primary first.
-       *[other] { $nodes } have no data and must be cloned from a primary first.
-    }
-lease-patroni-lagging =
-    { $count ->
-        [one] { $nodes } lags by more than maximum_lag_on_failover.
-       *[other] { $nodes } lag by more than maximum_lag_on_failover.
-    }
-lease-patroni-nofailover =
-    { $count ->
-        [one] { $nodes } is tagged nofailover.
-       *[other] { $nodes } are tagged nofailover.
-    }
-lease-patroni-none-available = No running replica can reach the service.
 
 ## Messages
 

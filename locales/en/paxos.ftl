@@ -25,16 +25,6 @@ paxos-bench-answers = replies
 paxos-algorithm-needs_writes = Phase 2 runs only when a client has a value to propose.
 paxos-headline-runs = { $node } will time out next, in { $span }, unless it hears from a leader.
 paxos-headline-before = Every node waits to hear from a leader. The first node to time out sends Prepare.
-paxos-headline-during = This is phase 1: Prepare and Promise.
-paxos-won =
-    { $start ->
-        [timeout] { $node } timed out first and won as soon as it had a majority: { $count } of { $total } promises (phase 1).
-        [later] { $rival } sent Prepare first, but { $node } won as soon as it had a majority: { $count } of { $total } promises (phase 1).
-        [tie] Several nodes started an election at once, and { $node } won with a majority: { $count } of { $total } promises (phase 1).
-       *[other] { $node } won as soon as it had a majority: { $count } of { $total } promises (phase 1).
-    }
-paxos-accepting = Its Accept needs { $needed } acceptors and has { $count } (phase 2).
-paxos-accepted = A majority then accepted its proposal (phase 2).
 paxos-action-remove = demoted { $who } to a learner
 
 ## The headline of single-decree Paxos. $value and $wanted are the user's text.

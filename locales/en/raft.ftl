@@ -28,14 +28,6 @@ raft-rule_on-voting = R-5
 
 ## Why the leader won
 
-raft-won =
-    { $start ->
-        [timeout] { $node } timed out first and won as soon as it had a majority: { $count } of { $total } votes.
-        [later] { $rival } started an election first, but { $node } won as soon as it had a majority: { $count } of { $total } votes.
-        [tie] Several nodes started an election at once, and { $node } won with a majority: { $count } of { $total } votes.
-        [transfer] { $rival } transferred leadership to { $node }, which won { $count } of { $total } votes.
-       *[other] { $node } won as soon as it had a majority: { $count } of { $total } votes.
-    }
 
 ## Messages
 

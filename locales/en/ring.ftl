@@ -30,16 +30,6 @@ ring-rule_on-staying = C-8
 ring-rule_on-running = C-1
 ring-algorithm-assumes = The ring algorithm assumes that messages are never delayed or lost and that nodes never pause. If these assumptions fail, the algorithm provides no guarantees.
 ring-headline-before = The first node to time out sends its ID around the ring.
-ring-participants =
-    { $count ->
-        [one] { $nodes } is a participant.
-       *[other] { $nodes } are participants.
-    }
-ring-headline-during = The highest ID is passed on until it returns to its owner.
-ring-won-highest = { $node } has the highest ID, so its ID went all the way around the ring.
-ring-won-highest-running = With { $higher } down at the time, { $node } had the highest ID, so its ID went all the way around the ring.
-ring-won-skipped = { $node }'s ID went all the way around the ring because it skipped every higher ID ({ $higher }).
-ring-won-alone = { $node } couldn't reach another node, so it elected itself.
 
 ## Messages
 

@@ -588,7 +588,6 @@ action-value-range = { $low } to { $high }
 ## Events
 
 event-line-unknown-action = An action was performed.
-event-line-not-applicable = it did not apply to the current state
 # $vowel is true when the name of the message starts with a vowel.
 event-line-message =
     { $vowel ->

@@ -38,28 +38,6 @@ why-question-unknown-property = Which safety property?
 
 ## The short answer
 
-why-summary-start = The cluster started without a leader.
-why-summary-crashed = Leader { $node } crashed.
-why-summary-paused = Leader { $node } was paused, so it went silent.
-why-summary-cut =
-    { $has_ended ->
-        [true] Leader { $node } lost contact with other nodes and stepped down.
-       *[false] Leader { $node } lost contact with other nodes.
-    }
-why-summary-stepped-down = Leader { $node } stepped down.
-why-summary-was-leader = { $node } was the leader{ $in_term }.
-why-summary-timed-out = After waiting { $duration } for a leader, { $node } started an election.
-why-summary-disconnected = { $node } lost its connection to { $peer } and started an election.
-why-summary-prompted = A message from { $peer } made { $node } run for leader.
-why-summary-booted = { $node } called an election as soon as it was up.
-why-summary-won-at-service = The service granted leadership to { $node }{ $in_term }.
-why-summary-won-majority = A majority backed { $node }, so it became the leader{ $in_term }.
-why-summary-won-by-id = { $node } won because it had the highest ID among the nodes that it could reach.
-why-summary-outlasted = { $successor } no longer leads, and { $node } never stepped down.
-why-summary-took-over = { $node } took over as leader{ $in_term }.
-why-summary-unaware = { $node } hasn't heard about that, so it still thinks it's the leader.
-why-summary-sold-twice = { $node } still wrote to the store, which doesn't check who leads, so both sold seat { $number }.
-why-summary-rejected = { $node } still sent a write, which the store rejected: token { $comparison }.
 
 ## Remarks on an event
 
@@ -93,7 +71,6 @@ why-no-known-leader = { $node } doesn't know of a leader and isn't currently a c
 why-timer-expires = Its { $timer } expires in { $duration } unless it is reset first.
 # $unit is what the candidate counts: "votes", "promises".
 why-vote-count = { $node } has { $count } of the { $needed } { $unit } it needs.
-why-phase = { $phase }: { $details }
 why-votes-for = { $node } is voting for { $candidate }.
 why-election-in-progress = { $node }'s election is still in progress.
 why-own-vote-not-persisted = Its own vote hasn't been written to disk yet.
@@ -103,28 +80,10 @@ why-node-paused = { $node } is paused.
 
 ## Stale and multiple leaders
 
-why-multiple-leaders = { $count } nodes think they are the leader: { $nodes }. { $details }
-why-at-most-one-leader = At most one node currently thinks it's the leader.
 why-unaware-of-new-leader = { $node } hasn't learned that { $leader } has also become leader.
-why-paused-unaware = { $node } is paused, so it can't process messages or timeouts.
-why-unreachable = No running node can reach { $node }.
-why-still-reachable = { $node } can still receive messages from { $others }.
-why-check-quorum-off = CheckQuorum is off, so the leader never checks whether a majority is still responding.
-why-check-quorum-on = CheckQuorum is on, so the leader steps down if it doesn't hear from a majority within an election timeout.
 
 ## No leader
 
-# $members is "nodes" or "voters".
-why-too-few-up =
-    { $up ->
-        [one] Only { $up } of { $total } { $members } is up, and a quorum requires { $quorum }.
-       *[other] Only { $up } of { $total } { $members } are up, and a quorum requires { $quorum }.
-    }
-why-too-few-connected = Counting itself, each node can reach at most { $count } of the { $total } voters. A quorum requires { $quorum }.
-why-no-candidate-yet = No node has started an election yet. { $next }
-why-no-candidate-or-timer = No election is in progress, and no timeout is pending.
-why-leader-paused = { $node } thinks it's the leader, but it is paused.
-why-no-leader-so-far = No leader has been elected in this run yet.
 
 ## Uncommitted entries
 

@@ -29,26 +29,6 @@ zab-algorithm-assumes = Zab assumes that connections are FIFO and that a majorit
 zab-headline-runs = { $node } returns to LOOKING when its connection to the leader breaks, or after another { $span } of silence.
 zab-headline-before = The servers exchange votes until a quorum agrees on a leader.
 zab-action-remove = demoted { $who } to an observer
-zab-phase-election = Election phase
-zab-phase-discovery = Discovery phase
-zab-phase-synchronization = Synchronization phase
-zab-voting = Votes are ranked by epoch, zxid, then server ID.
-zab-not-voting-yet = { $node } ranks highest, but hasn't returned to LOOKING, so it isn't voting yet.
-zab-settling = A quorum backs { $node } and waits in case a better vote arrives.
-zab-quorum-elsewhere = { $witness } has counted a quorum for { $node }, but { $node } has only { $count } of the { $needed } votes needed so far.
-zab-discovering = { $node } won the vote and must establish a new epoch. It has { $count } of the { $needed } acknowledgments needed.
-zab-syncing = { $node } won the vote. It needs { $needed } servers, counting itself, to confirm its history, and has heard from { $count }.
-zab-won = { $node } ranked highest.
-zab-stalled = The election is stalled
-zab-stalled-details = Every server that can reach a quorum ({ $nodes }) votes for { $node }, which ranks higher but can't reach one.
-zab-won-without-best = { $best } ranked higher but didn't gather a quorum, so { $node } won.
-zab-beats-by-epoch = The previous epoch decides: { $node }'s { $epoch } beats { $rival }'s { $rival_epoch }.
-zab-beats-by-zxid = The previous epoch ({ $epoch }) is a tie, so the last zxid decides: { $node }'s { $zxid } beats { $rival }'s { $rival_zxid }.
-zab-beats-by-id =
-    { $two ->
-        [true] { $nodes } tied on previous epoch and last transaction ID (zxid), so the higher server ID wins.
-       *[false] { $nodes } tied on previous epoch and last transaction ID (zxid), so the highest server ID wins.
-    }
 
 ## Rule numbers that explanations cite. Do not translate.
 

@@ -32,25 +32,10 @@ zookeeper-rule_on-running = K-3
 # The name of this algorithm's counterpart to a term, and the preposition before it: "with token 3".
 zookeeper-term = token
 zookeeper-term-held = with
-zookeeper-algorithm-followers = Next in the queue: { $n0 }.
 zookeeper-algorithm-only_a_pause = A paused leader can't step down. What happens to its next write?
-zookeeper-algorithm-leader_lost = Its ephemeral znode could last only as long as its session.
 zookeeper-algorithm-assumes = The three-server ZooKeeper ensemble is also simulated. Its internal leader election is modeled as an outage of configurable length.
 zookeeper-headline-waits = The client with the lowest-numbered znode becomes leader.
-zookeeper-headline-runs = The next client in the queue can take over if the old leader's session expires or it deletes its znode.
 zookeeper-headline-before = Each client creates an ephemeral sequential znode. The client with the lowest sequence number becomes leader.
-zookeeper-handover-empty = The queue is empty. The first client to create a znode will lead.
-zookeeper-handover-stopped = { $node } is first in the queue but isn't running. It keeps its place until its session expires.
-zookeeper-handover-expired = { $previous }'s session expired, so ZooKeeper deleted its znode. { $node } is waiting for a watch event.
-zookeeper-handover-deleted = { $previous }'s znode has been deleted. { $node } is waiting for a watch event.
-zookeeper-handover-listing = { $node }'s watch fired. { $node } lists the znodes (getChildren) to check that its own is now the lowest.
-zookeeper-handover-first = { $previous }'s znode is gone. { $node } takes over if it sees that its own znode is the lowest.
-zookeeper-split-brain = { $node }'s session expired and its znode was deleted, but { $node } doesn't know that yet (split brain).
-zookeeper-split-brain-paused = { $node } is paused, so it doesn't know that its session expired and its znode was deleted (split brain).
-zookeeper-token = Token { $token } comes from ZooKeeper's transaction counter, so it grows with each new leader.
-zookeeper-won = { $node } was first in the queue: its znode had the lowest sequence number ({ $sequence }).
-zookeeper-won-after-watch = Znode { $deleted } was deleted, so { $node } had the lowest sequence number ({ $sequence }).
-zookeeper-kept-session = { $node } reconnected before its session expired, so it kept its znode and token { $token }.
 zookeeper-action-timeout_now = made { $who } close its session
 
 ## Client requests

@@ -89,7 +89,7 @@ test.describe("on a phone", () => {
 
     await setup.region("us-east").tap({ position: { x: 40, y: 15 } });
     await play.menuItem("Crash us-east").tap();
-    await expect(play.title).toHaveText(/^N[345] is the leader/);
+    await expect(play.title).toHaveText(/^N[345] took over/);
     await play.pause();
     await expect(play.explanation).toContainText("us-east is down. A quorum remains: 3 of 5 voters.");
     await play.chooseFromMore("Isolate eu-west");

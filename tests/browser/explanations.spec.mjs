@@ -44,8 +44,9 @@ test("the headline, a node, a safety property, an event and a message can be exp
   await test.step("the headline's explanation cites rules, and each step jumps to its event", async () => {
     await play.whyButton.click();
     await expect(play.whyQuestion).toHaveText("Why is N1 the leader?");
-    await expect(play.whySummary).toHaveText(/^The cluster started without a leader\. .* 3 of 5 votes\.$/);
-    await expect(play.whyRules.first()).toHaveText(/majority.*Raft paper, §5\.2 · rule R-7/);
+    await expect(play.whySummary).toContainText(["The cluster started.", "3 of 5 votes."]);
+await play.whyEventToggles.last().click();
+await expect(play.whyRules).toContainText([/majority.*Raft paper, §5\.2 · rule R-7/]);
     const time = Number((await play.whyStepTimes.last().textContent()).replace(/\D/g, ""));
     await play.whySteps.last().click();
     await play.expectTime().toBe(time);
@@ -58,9 +59,10 @@ test("Q traces a missing leader back to the crash, in a panel that fits every sc
   await play.open();
   await play.press("k", "q");
   await expect(play.whyQuestion).toHaveText("Why is there no leader?");
-  await expect(play.whySummary).toHaveText(/^Leader N1 crashed\. .*will start an election in /);
+  await expect(play.whySummary).toContainText(["You crashed leader N1.", "will start an election in"]);
+await expect(play.whyQuestion).toBeFocused();
+await play.whyEventToggles.first().click();
   await expect(play.whyChain).toContainText("You crashed N1.");
-  await expect(play.whyQuestion).toBeFocused();
   const check = async () => {
     await expect(play.whyPanel).toBeInViewport({ ratio: 0.999 });
     expect(await play.whyPanel.evaluate((panel) => panel.scrollWidth - panel.clientWidth)).toBeLessThanOrEqual(0);

@@ -28,7 +28,7 @@ test("Play: crashing the leader causes a failover, which is explained and can be
   await expect(stage.crashedNodes).toHaveCount(0);
   await play.redo();
   await play.play("1/2");
-  await expect(play.title).toHaveText(/^N[2-5] is the leader/);
+  await expect(play.title).toHaveText(/^N[2-5] took over/);
   await play.pause();
   await play.whyButton.click();
   await expect(play.whySteps.first()).toBeVisible();

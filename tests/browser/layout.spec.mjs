@@ -183,7 +183,7 @@ for (const viewport of ["desktop", "phone"]) {
     await expectButtons("Restart N1", "Pause node", "Partition");
 
     await play.play("1");
-    await expect(play.title).toHaveText(/^N[2-5] is the leader/);
+    await expect(play.title).toHaveText(/^N[2-5] took over/);
     await play.pause();
     const leader = await play.stage.numberOf(play.stage.leader);
     await expectButtons(`Crash N${leader}`, `Pause N${leader}`, "Partition");

@@ -90,7 +90,7 @@ test("new logs open on their diagnosis, which is more prominent than the status 
       await logs.paste(excerpt("kafka-kraft"));
       await expect(logs.panel).toBeFocused();
       await expect(logs.causeLead).toHaveText("Node 1 lost leadership at 10:00:00.000. Likely cause: loss of quorum.");
-      await expect(logs.headline).toHaveText("These logs don't show whether there is a leader at this point");
+      await expect(logs.headline).toHaveText("These logs show no leader at this point");
       expect(await fontSize(logs.causeLead)).toBeGreaterThan(await fontSize(logs.headline));
       await expect(logs.causeLead).toBeInViewport({ ratio: 0.99 });
       const [lead, status] = [await logs.causeLead.boundingBox(), await logs.headline.boundingBox()];

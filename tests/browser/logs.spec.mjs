@@ -9,7 +9,7 @@ import { readRepoFile, repoPath } from "./support/repo.mjs";
 import { checkScreens, showOn } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
-const NO_KNOWN_LEADER = "These logs don't show whether there is a leader at this point";
+const NO_KNOWN_LEADER = "These logs show no leader at this point";
 const ELECTION = "n3 becomes leader in term 8";
 const FOLDER = repoPath("tests/golden/logs/etcd-majority-lost");
 

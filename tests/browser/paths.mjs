@@ -15,7 +15,7 @@ const PATHS = {
   "a leader is crashed by its button, and another takes over": ["#/play/raft", async ({ until, press }) => {
     await until(isSaid, ".headline h1", "is the leader in term 1");
     await press('.action-bar [aria-keyshortcuts="K"]');
-    await until(isSaid, ".headline h1", "is the leader in term [2-9]");
+    await until(isSaid, ".headline h1", "took over");
   }],
   "the space bar pauses, and a letter crashes": ["#/play/raft", async ({ until, key }) => {
     await until(isSaid, ".headline h1", "is the leader in term 1");

@@ -18,6 +18,7 @@ mod readable_output;
 mod run_causes;
 mod run_check_link;
 mod run_facts;
+mod run_failovers;
 mod run_patroni;
 mod run_reports;
 mod run_rivals;

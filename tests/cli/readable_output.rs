@@ -17,8 +17,12 @@ fn listed(kind: &str) -> Vec<String> {
 fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
     let text = output(&["run", "raft-minority-writes", "--text"]);
     let expected = [
+        "What broke:",
+        "Who noticed:",
+        "Who won:",
+        "What it cost:",
+        "Where the time went:",
         "At the end:",
-        "Why:",
         "Unavailable:",
         "5 corrupting",
         "ms  The scenario partitioned",
@@ -191,9 +195,11 @@ fn run_text_says_why_a_leader_steps_down_and_what_fencing_prevented() {
 
 #[test]
 fn run_text_says_that_an_action_was_ignored() {
-    for (algorithm, action) in [("lease", "transfer: 1"), ("zab", "transfer: 1"), ("kafka", "step_down: S1")] {
+    for (algorithm, action, refuser) in
+        [("lease", "transfer: 1", "N3"), ("zab", "transfer: 1", "N5"), ("kafka", "step_down: S1", "S1")]
+    {
         let text = run_text(&format!("{{algorithm: {algorithm}, until: 10s, script: [{{at: 9s, {action}}}]}}"));
-        assert!(text.contains("The action had no effect: "), "{text}");
+        assert!(text.contains(&format!("The action had no effect on {refuser}: ")), "{text}");
     }
     let text =
         run_text("{algorithm: raft, until: 3s, script: [{at: 1s, transfer: follower}, {at: 2s, step_down: leader}]}");

@@ -24,10 +24,7 @@ fn an_offline_partition_is_explained_and_keeps_its_committed_record() {
               script: [{{at: 2s, crash: 2}}, {{at: 20s, request: a=1}}, {{at: 30s, crash: 1}}, {{at: 45s, restart: 2}}]}}"))
     };
     let (offline, unclean) = (run(false), run(true));
-    assert_in_order(
-        &offline,
-        &["No leader", "N2 is outside the ISR, and unclean election is off.", "(ISR), which is now N1."],
-    );
+    assert_in_order(&offline, &["has to wait for N1", "No leader", "(ISR), which is now N1."]);
     assert_eq!(row(&unclean, "Lost writes"), Some("1 of 1 acknowledged: \"a=1\""));
     assert_eq!((row(&offline, "Not committed"), row(&unclean, "Not committed")), (None, None));
 }
@@ -66,7 +63,10 @@ fn a_stalled_zab_election_is_explained() {
     let cuts = [(2, 3), (2, 4), (2, 5), (3, 4), (3, 5), (4, 5)]
         .map(|(a, b)| format!("{{at: 2s, cut: {{from: {a}, to: {b}}}}}"));
     let text = text(&format!("{{algorithm: zab, until: 60s, script: [{}]}}", cuts.join(", ")));
-    assert_in_order(&text, &["No leader", "stalled", "(N1) votes for N5", "from 2,000 ms to the end"]);
+    assert_in_order(
+        &text,
+        &["keep voting for N5, which can't reach a quorum", "No leader", "from 2,000 ms to the end"],
+    );
 }
 
 #[test]
@@ -161,8 +161,8 @@ fn an_expired_lease_has_a_lock_delay_and_no_other_holder() {
         ))
     };
     assert_eq!(row(&run("11s"), "Not running"), Some("S1 (paused)"));
-    assert_in_order(&run("40s"), &["lock delay of 60 s", "stepped down: it no longer holds the lease"]);
-    assert_in_order(&run("120s"), &["The lock delay had blocked", "Recent actions:", "paused S1 (10,000 ms)"]);
+    assert_in_order(&run("40s"), &["lock delay of 60 s", "steps down: it no longer holds the lease"]);
+    assert_in_order(&run("120s"), &["Blocked for", "lock delay of 60 s", "Recent actions:", "paused S1 (10,000 ms)"]);
 }
 
 #[test]
@@ -171,7 +171,7 @@ fn no_successor_is_promised_while_the_session_may_survive() {
         "{algorithm: zookeeper, nodes: 3, until: 6300ms,
           script: [{at: 2s, crash: S1}, {at: 2500ms, crash: S2}, {at: 6s, restart: S1}]}",
     );
-    assert_in_order(&text, &["can take over if the old leader's session expires"]);
+    assert_in_order(&text, &["No winner yet."]);
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn observers_still_hear_from_a_leader_without_voters() {
         "{algorithm: zab, settings: {preset: zookeeper, members: 3}, until: 6s,
           script: [{at: 3s, partition: [[1, 2], [3, 4, 5]]}]}",
     );
-    assert_in_order(&text, &["No other voter hears from N3"]);
+    assert_in_order(&text, &["N3 was left with 1 of 3 voters"]);
 }
 
 #[test]
@@ -204,13 +204,7 @@ fn a_voter_that_is_cut_off_cannot_break_a_tie() {
         "{algorithm: raft, until: 100ms, script: [{at: 1ms, crash: 5}, {at: 1ms, isolate: 4},
           {at: 5ms, timeout_now: 1}, {at: 5ms, timeout_now: 2}]}",
     );
-    assert_in_order(&text, &["Split vote", "No candidate can get 3 votes"]);
-}
-
-#[test]
-fn a_new_bully_leader_lists_the_nodes_that_do_not_follow_yet() {
-    let text = text("{algorithm: bully, until: 1ms, script: [{at: 0ms, partition: [[1, 2], [3, 4, 5]]}]}");
-    assert_eq!(row(&text, "Current state"), Some("Not following yet: N1, N2, N3 and N4."));
+    assert_in_order(&text, &["Split vote", "no candidate got 3"]);
 }
 
 #[test]
@@ -222,16 +216,7 @@ fn a_wiped_node_recovers_nothing() {
 #[test]
 fn neither_of_two_simultaneous_candidates_was_first() {
     let text = text("{algorithm: raft, settings: {preset: etcd}, until: 1s}");
-    assert_in_order(&text, &["Several nodes started an election at once", "200 ms  N2 asks", "200 ms  N4 asks"]);
-}
-
-#[test]
-fn a_zab_server_that_still_follows_a_crashed_leader_has_no_backers() {
-    let text = text(
-        "{algorithm: zab, nodes: 3, until: 6.5s, script: [{at: 2s, request: x=1}, {at: 3s, crash: 1},
-          {at: 4s, restart: 1}, {at: 5s, crash: 2}, {at: 6s, restart: 2}, {at: 6.02s, crash: 3}]}",
-    );
-    assert_in_order(&text, &["N2 ranks highest, but hasn't returned to LOOKING"]);
+    assert_in_order(&text, &["It reached the voters first", "200 ms  N2 asks", "200 ms  N4 asks"]);
 }
 
 #[test]
@@ -256,7 +241,7 @@ fn a_replaced_primary_loses_writes_up_to_the_end_of_the_run() {
 #[test]
 fn a_paused_leader_and_a_late_winner_are_described_as_such() {
     let text = text("{algorithm: paxos, until: 2600ms, script: [{at: 2s, pause: leader}]}");
-    assert_in_order(&text, &["(N4 is paused)", "N3 won as soon as", "Unavailable:", "Recent actions:"]);
+    assert_in_order(&text, &["N3 won ballot", "N4 is paused", "Unavailable:", "Recent actions:"]);
 }
 
 #[test]

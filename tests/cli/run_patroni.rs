@@ -20,7 +20,7 @@ fn commits_that_wait_for_a_standby_are_reported() {
 fn a_rival_without_a_member_key_blocks_no_failover() {
     let script =
         "{at: 1s, tune: {failover_priority: 2}, of: 2}, {at: 35s, cut: {from: 2, to: S1}}, {at: 95s, crash: 1}";
-    assert_in_order(&report("lag: 0", "100s", script), &["Primary N1 crashed"]);
+    assert_in_order(&report("lag: 0", "100s", script), &["crashed primary N1", "leader key has to expire"]);
     assert_in_order(&report("lag: 0", "130s", script), &["N3 was promoted", "N2 wasn't asked", "none lost"]);
 }
 
@@ -29,6 +29,6 @@ fn a_wiped_standby_explains_the_missing_failover() {
     let script = "{at: 35s, crash: 1}, {at: 36s, wipe: 2}, {at: 37s, restart: 2}";
     assert_in_order(
         &report("synchronous_mode: true", "100s", script),
-        &["No replica can be promoted", "N2 has no data"],
+        &["No node can take over", "wiped the disk on N2", "synchronous standby"],
     );
 }

@@ -18,27 +18,27 @@ fn both_leaders_have_a_quorum_after_a_forced_recovery() {
     assert_in_order(
         &text,
         &[
-            "Two leaders",
-            ": N1 won as soon as it had a majority: 2 of 2 votes.",
+            "2 of 2 votes.",
             "3 of 5 votes.",
+            "Two leaders",
             "N1 and N2, according to N1, which can reach a quorum",
             "N1, N2, N3, N4 and N5, according to N4, which can reach a quorum",
         ],
     );
-    assert!(!text.contains("Only N1") && !text.contains("olerate") && !text.contains("cut off"), "{text}");
+    assert!(!text.contains("Only N1") && !text.contains("olerate") && !text.contains("is cut off"), "{text}");
 }
 
 #[test]
 fn the_old_majority_keeps_its_quorum_without_the_forced_members() {
     let text = forced_recovery("6s", "{at: 5s, crash: east}");
-    assert_eq!(row(&text, "Current state"), Some("The followers are N3 and N5."), "{text}");
+    assert_eq!(row(&text, "At the end"), Some("N4 is the leader in term 2"), "{text}");
 }
 
 #[test]
 fn a_forced_membership_is_an_operators_order() {
     let text =
         text("{algorithm: raft, first_leader: 1, until: 3s, script: [{at: 2s, voters: [1, 2], by: 1, force: true}]}");
-    assert_in_order(&text, &["N1 stepped down: an operator told it to."]);
+    assert_in_order(&text, &["(forced). The new membership", "N1 didn't wait for a timeout."]);
 }
 
 #[test]
@@ -106,13 +106,13 @@ fn a_rivals_heartbeat_is_not_blamed_on_a_timeout() {
         "{algorithm: bully, settings: {quorum: 3}, until: 10s, script: [{at: 2s, crash: 5}, {at: 2350ms, crash: 4},
           {at: 4s, pause: 1}, {at: 6s, restart: 5}, {at: 7s, resume: 1}, {at: 8s, cut: {from: 5, to: 3, one_way: true}}]}",
     );
-    assert_eq!(row(&text, "Last step-down"), Some("At 9,949 ms, N5 stepped down: it received a heartbeat from N3."));
+    assert_in_order(&text, &["It heard that N3 leads with a lower ID, and challenged it."]);
 }
 
 #[test]
 fn a_candidate_is_not_said_to_start_an_election_later() {
     let text = text("{algorithm: bully, until: 2350ms, script: [{at: 2s, pause: 5}]}");
-    assert_in_order(&text, &["The leader is paused", "are candidates."]);
+    assert_in_order(&text, &["No winner yet. Each candidate challenges", "Leader N5 is paused"]);
 }
 
 #[test]

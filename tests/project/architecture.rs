@@ -247,7 +247,7 @@ const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
     "crates/state/src/read_lease.rs",
     "crates/text/src/catalog.rs",
     "crates/text/src/messages",
-    "crates/text/src/narrators",
+    "crates/text/src/steps/special_messages.rs",
 ];
 
 fn string_literals(line: &str) -> impl Iterator<Item = &str> {

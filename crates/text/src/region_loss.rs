@@ -1,7 +1,9 @@
 //! Says what the loss of a region would mean for a cluster that relies on a coordination service.
 
+use crate::action_text::format_range;
 use crate::formatting::{format_bytes, format_list, format_nodes};
 use crate::t;
+use conclave_engine::lab::commit_round_trip;
 use conclave_engine::lab::{RegionLoss, region_loss};
 use conclave_engine::sim::{NodeSet, Region, Replication, Simulation};
 
@@ -61,4 +63,11 @@ pub fn describe_service_placement(sim: &dyn Simulation) -> Option<String> {
     let rest = (elsewhere > 0).then(|| t!("region-service-elsewhere", count = elsewhere));
     let shares: Vec<String> = hosts().map(share).chain(rest).collect();
     Some(t!("region-service-placed", total, shares = format_list(&shares)))
+}
+
+/// The network time of a commit while a region is down or cut off. `None` unless a leader can reach a quorum.
+pub(crate) fn describe_write_latency(sim: &dyn Simulation) -> Option<String> {
+    sim.labels().regions.iter().map(|region| sim.region(region)).find(|state| state.is_down || state.is_cut_off)?;
+    let trip = commit_round_trip(sim, sim.leader()?)?;
+    Some(t!("headline-write-latency", time = format_range((trip.shortest, trip.longest))))
 }

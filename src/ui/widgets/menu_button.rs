@@ -1,6 +1,7 @@
 //! The button that opens a menu.
 
 use super::icon::{Glyph, Icon};
+use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
@@ -11,6 +12,7 @@ pub fn MenuButton(menu: Menu, #[prop(into)] label: Signal<String>, class: &'stat
         <button
             class=class
             data-menu=menu.id()
+            aria-label=move || (menu == Menu::Algorithm).then(|| t!("settings-algorithm-picker", algorithm = label.get()))
             aria-haspopup="true"
             aria-expanded=move || is_open().to_string()
             on:click=move |_| open.set((!is_open()).then_some(menu))

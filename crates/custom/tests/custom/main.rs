@@ -3,6 +3,7 @@
 mod api;
 mod bug_search;
 mod course;
+mod failovers;
 mod limits;
 mod runs;
 mod variants;

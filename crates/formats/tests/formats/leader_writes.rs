@@ -20,10 +20,9 @@ fn open(url: &str) -> Setup {
 #[test]
 fn each_new_paxos_leader_completes_phase_two() {
     let mut player = Player::new(fresh("paxos").recording()).expect("a valid scenario");
-    for _ in 0..3 {
+    for leaders in 1..=3 {
         player.advance(3 * SECOND);
-        let details = headline(&Words::for_algorithm("paxos"), player.sim()).details;
-        assert!(details.contains("(phase 1). A majority then accepted its proposal (phase 2)."), "{details}");
+        assert!(player.sim().clients().write_counts().written >= leaders);
         player.apply_action(Fault::Crash(Target::Leader));
     }
 }
@@ -42,8 +41,7 @@ fn other_runs_get_no_writes() {
     assert!(linked.scenario.script.is_empty());
     let mut player = Player::new(linked.recording()).expect("a valid scenario");
     player.advance(2 * SECOND);
-    let details = headline(&Words::for_algorithm("paxos"), player.sim()).details;
-    assert!(details.contains("(phase 1).") && !details.contains("phase 2"), "{details}");
+    assert_eq!(player.sim().clients().count(), 0);
     assert!(fresh("raft").scenario.script.is_empty());
     assert!(fresh("paxos").with_algorithm(Algorithm::first()).scenario.script.is_empty());
 }

@@ -13,7 +13,7 @@ use conclave_formats::link::ShareLink;
 use conclave_output::report::export_json_lines;
 use conclave_render::picture::{Boxes, Picture, StageOptions, StageState, labels_in};
 use conclave_text::Words;
-use conclave_text::headline::headline;
+use conclave_text::headline::{cluster_notes, headline};
 use conclave_text::why::{Question, explain};
 
 const CLUSTER: &str = "algorithm: raft, settings: { preset: wide }, network: { latency: 1ms },
@@ -27,7 +27,7 @@ fn with_script(entries: &str) -> Recording {
 }
 
 fn details(sim: &dyn Simulation) -> String {
-    headline(&Words::for_algorithm("raft"), sim).details
+    cluster_notes(&Words::for_algorithm("raft"), sim).join(" ")
 }
 
 #[test]
@@ -140,8 +140,10 @@ fn the_headline_gives_the_failover_time_and_the_write_latency() {
     for script in ["{ at: 1s, crash: east }", "{ at: 1s, isolate: east }"] {
         let sim = run(&with_script(script), 4_000);
         let ended_at = sim.facts().outage_periods().all()[1].until.expect("a failover");
-        let (details, failover) = (details(sim.as_ref()), ended_at / MILLISECOND - 1_000);
-        assert!(details.contains(&format!("The failover took {failover} ms.")), "{script}: {details}");
+        let failover = ended_at / MILLISECOND - 1_000;
+        let details =
+            headline(&Words::for_algorithm("raft"), sim.as_ref()).account.unwrap().rows.last().unwrap().in_full();
+        assert!(details.contains(&format!("No write could commit for {failover} ms.")), "{script}: {details}");
         assert!(details.contains("Write latency is now 140 ms."), "{script}: {details}");
     }
     let same_leader = details(run(&with_script("{ at: 1s, crash: north }"), 4_000).as_ref());
@@ -149,7 +151,7 @@ fn the_headline_gives_the_failover_time_and_the_write_latency() {
 }
 
 #[test]
-fn the_headline_says_whether_a_quorum_remains() {
+fn the_notes_say_whether_a_quorum_remains() {
     for (script, expected) in [
         ("{ at: 1s, crash: east }", "east is down. A quorum remains: 3 of 5 voters."),
         ("{ at: 1s, isolate: north }", "north is cut off. A quorum remains: 4 of 5 voters."),

@@ -58,7 +58,7 @@ fn losing_the_site_with_the_majority_stops_failover() {
             ("south, once all regions are healthy", "north, once all regions are healthy")
         );
         let details = headline(&Words::for_algorithm(algorithm), sim.as_ref()).details;
-        assert!(details.starts_with("north is down. etcd has lost its majority (1 of 3 members)"), "{details}");
+        assert!(details.starts_with("etcd has no majority of its 3 members"), "{details}");
     }
 }
 
@@ -104,32 +104,24 @@ fn headline_and_report_say_why_a_replica_won_or_none_can() {
             PATRONI,
             "3: { lag: 350000 }, 4: { lag: 117000 }",
             crash,
-            "227.5 kB more than N3. N2 had more WAL but didn't answer. Acknowledged writes were lost: N4 was 114.2 kB behind.",
+            "227.5 kB more of the write-ahead log (WAL) than N3. N2 had more data but didn't answer.",
         ),
-        (
-            PATRONI,
-            "4: { failover_priority: 2 }",
-            crash,
-            "as N3 and a higher failover_priority. No acknowledged write was lost in the failover from N1. With asynchronous replication,",
-        ),
+        (PATRONI, "4: { failover_priority: 2 }", crash, "as N3, and a higher failover_priority."),
         (
             PATRONI,
             "3: { lag: 2000000 }, 4: { nofailover: true }",
             crash,
-            "N3 lags by more than maximum_lag_on_failover. N4 is tagged nofailover.",
+            "N4 can't be promoted with the nofailover tag",
         ),
-        (SYNCHRONOUS, "", "{ at: 149s, crash: 2 }", "Commits are waiting for the synchronous standby, N2,"),
-        (PATRONI, "", "{ at: 20s, isolate: north }", "never reached N3 and are lost."),
-        (SYNCHRONOUS, "", crash, "Only the synchronous standby, N2, can take over, and it is unavailable."),
-        (
-            SYNCHRONOUS,
-            "",
-            "{ at: 20s, crash: 1 }",
-            "N2 was promoted because it was the synchronous standby. No acknowledged write was lost in the failover from N1.",
-        ),
+        (SYNCHRONOUS, "", "{ at: 149s, crash: 2 }", "replaces or drops the synchronous standby, N2."),
+        (PATRONI, "", "{ at: 20s, isolate: north }", "never reached N3."),
+        (SYNCHRONOUS, "", crash, "can't be promoted in place of a synchronous standby"),
+        (SYNCHRONOUS, "", "{ at: 20s, crash: 1 }", "N2 was promoted. It was the synchronous standby."),
     ] {
         let (report, sim) = play(&format!("{system}, initial: {{ {south} }}"), MAJORITY_IN_SOUTH, script);
-        let details = headline(&Words::for_algorithm("lease"), sim.as_ref()).details;
+        let headline = headline(&Words::for_algorithm("lease"), sim.as_ref());
+        let details =
+            headline.account.map_or(headline.details, |account| account.rows.iter().map(|row| row.in_full()).collect());
         assert!(details.contains(expected) && report.contains(expected), "{details}\n{report}");
     }
 }

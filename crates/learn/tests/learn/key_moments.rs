@@ -254,10 +254,7 @@ fn the_replay_rejects_the_seat_that_was_sold_twice_and_shows_it_sold_once() {
             viewer.replay_until(Hold::Rejection);
             let Headline { title, details, .. } = viewer.headline();
             assert_eq!(title, "Fencing stopped the double sale", "{context}");
-            assert!(
-                details.replace(',', "").contains(&format!("had already sold seat {seat}.")),
-                "{context}: {details}"
-            );
+            assert!(details.contains(" is lower than "), "{context}: {details}");
             for width in [375.0, 760.0] {
                 let options = StageOptions { boxes: Boxes::ALL, ..StageOptions::sized(width, 570.0) };
                 let store = Picture::new(StageState::from_sim(viewer.player.sim()), &options).store;
@@ -280,10 +277,19 @@ fn the_headline_moves_on_after_a_hold() {
         viewer.follow_hints(SECOND);
         viewer.player.advance(SECOND);
         let Headline { title, details, .. } = viewer.headline();
-        assert!(!title.contains("twice") && details.contains("was sold twice."), "{}: {title}", viewer.context);
+        assert!(
+            !title.contains("twice") && (details.contains("sold it too") || details.contains("sold twice")),
+            "{}: {title}",
+            viewer.context
+        );
         viewer.replay_until(Hold::Rejection);
         viewer.player.advance(SECOND);
         let Headline { title, details, .. } = viewer.headline();
-        assert!(!title.contains("Fencing") && details.contains("The store rejected"), "{}: {title}", viewer.context);
+        assert!(
+            !title.contains("Fencing")
+                && (details.contains("Fencing prevented") || details.contains("The store rejected")),
+            "{}: {title}",
+            viewer.context
+        );
     }
 }

@@ -55,7 +55,7 @@ fn next_reaches_a_patroni_failover() {
             seek(&mut player, next);
         }
     }
-    assert!(headline(&words, player.sim()).details.contains("was promoted"));
+    assert!(headline(&words, player.sim()).story_title().contains("took over"));
 }
 
 #[test]
@@ -122,27 +122,27 @@ fn stops_after_timeout(scenario: &str, at: Micros, node: u8) -> Vec<String> {
 #[test]
 fn next_stops_at_every_kind_of_failed_election() {
     let stale = "nodes: 3, initial: { 1: { log: [1, 1] }, 2: { log: [1, 1] }, 3: { log: [1] } }";
-    let lost = "N3 lost the election. N1 and N2 refused to vote for N3. Their logs are more up to date.";
+    let lost = "N3 lost the election. N1 and N2 refused, because N3's log is shorter.";
     let cases = [
         (stale.to_owned(), 0, lost),
         // The candidate steps down at the deciding refusal.
         (format!("{stale}, settings: {{ refused_by_quorum_steps_back: true }}"), 0, lost),
         // The first refusal carries a higher term.
-        ("nodes: 3, initial: { 1: { term: 5 }, 2: { term: 5 } }".to_owned(), 0, "N3 lost the election. N"),
+        ("nodes: 3, initial: { 1: { term: 5 }, 2: { term: 5 } }".to_owned(), 0, "N3 lost the election."),
         // Another candidate can still win.
         (
             "nodes: 3, initial: { 1: { log: [1] }, 2: { log: [1] }, 3: { term: 1 } }, script: [{ at: 0ms, timeout_now: 1 }], \
              links: [{ from: 2, to: 1, latency: [80ms, 80ms] }]"
                 .to_owned(),
             0,
-            "N3 can no longer get 2 votes.",
+            "N1 is asking for votes.",
         ),
         // Followers that have a leader ignore a PreVote.
         (
             "nodes: 3, settings: { pre_vote: true, check_quorum: true }, script: [{ at: 0ms, timeout_now: 1 }]"
                 .to_owned(),
             SECOND,
-            "N3 has timed out and is asking for pre-votes.",
+            "N3 has started an election, although N1 is still running.",
         ),
     ];
     for (fields, at, expected) in cases {

@@ -152,7 +152,7 @@ fn captions_are_short_and_take_names_and_numbers_from_the_run() {
 
 /// Whether `name` is a UI element that a step can highlight, as opposed to a process.
 fn is_ui_element(name: &str) -> bool {
-    ["bench", "ledger", "headline", "clock"].contains(&name)
+    ["bench", "ledger", "headline", "clock", "phases"].contains(&name)
 }
 
 #[test]

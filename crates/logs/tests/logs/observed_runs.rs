@@ -55,7 +55,7 @@ fn headline_follows_the_logs() {
     let run = load_observed("etcd");
     assert_eq!(run.describe_cluster(), "etcd 3.5.1, 3 known members, 23:35:40 to 23:35:50 UTC on December 18, 2026");
     assert_eq!(headline_at(&run, "23:35:41"), "n1 is leader in term 2");
-    assert_eq!(headline_at(&run, "23:35:45.500"), "These logs don't show whether there is a leader at this point");
+    assert_eq!(headline_at(&run, "23:35:45.500"), "These logs show no leader at this point");
     assert_eq!(headline_at(&run, "23:35:47"), "n3 is leader in term 3");
     let run = load_observed("redis-sentinel");
     assert_eq!(headline_at(&run, "23:39:15"), "2 masters at once: redis1 and redis2");
@@ -286,7 +286,7 @@ fn time_range_exports_as_an_animation_or_sequence_diagram() {
     let animation = run.export_animation(window, &BUNDLED_STYLESHEETS, Theme::Light);
     for expected in [
         "n1 is leader in term 2",
-        "These logs don't show whether there is a leader at this point",
+        "These logs show no leader at this point",
         "n3 is leader in term 3",
         "@keyframes",
         "prefers-reduced-motion",

@@ -107,7 +107,13 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
     }
     let duration = format_duration(printed_span(phase.from, phase.until));
     let name = phase_name(scene.sim, failover, phase.kind).to_owned();
-    let versions = [vec![describe_phase(scene.sim, failover, phase)], vec![name, duration.clone()], vec![duration]];
+    let short_name = t!("failover-phase-short", phase = phase.kind.id());
+    let versions = [
+        vec![describe_phase(scene.sim, failover, phase)],
+        vec![name, duration.clone()],
+        vec![short_name, duration.clone()],
+        vec![duration],
+    ];
     let size = LABEL_REM * layout.rem;
     let fits = |lines: &Vec<String>| {
         lines.len() as f64 * size < layout.lane_height()

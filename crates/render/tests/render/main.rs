@@ -10,6 +10,7 @@ mod legend;
 mod palette;
 mod picture;
 mod plot_scale;
+mod standings;
 mod store;
 mod story;
 mod timeline;

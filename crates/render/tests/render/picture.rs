@@ -81,7 +81,7 @@ fn every_candidate_in_a_nine_way_split_has_its_own_count() {
     let run = run("{algorithm: raft, nodes: 9, settings: {election_timeout: [150ms, 150ms]}}", ms(160));
     let picture = picture(run.sim.as_ref(), &laptop());
     for node in &picture.nodes {
-        assert!(matches!(texts(&node.note)[..], ["1 of the 5 votes needed" | "1 of 5 votes"]), "{:?}", node.note);
+        assert!(matches!(texts(&node.note)[..], ["1 of the 5 votes needed" | "has 1, needs 5"]), "{:?}", node.note);
         assert_eq!(vote_boxes(&node.votes), (1, 4), "{}", node.place.process);
     }
 }

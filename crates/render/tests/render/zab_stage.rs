@@ -38,7 +38,7 @@ fn each_looking_server_shows_its_vote_and_the_ranking_names_the_winner() {
                 let expected = if *vote == process { "vote".to_owned() } else { format!("for {vote}") };
                 let note = labels_in(&node.note);
                 assert!(
-                    note.iter().any(|label| label.text.contains(&expected) || label.text == "has a quorum"),
+                    note.iter().any(|label| label.text.contains(&expected) || label.text.starts_with("has ")),
                     "{process}: {note:?}"
                 );
             }

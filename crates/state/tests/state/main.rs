@@ -15,3 +15,4 @@ mod open_run;
 mod scenario_texts;
 mod search;
 mod timeline;
+mod timeout_tuning;

@@ -1,7 +1,9 @@
 //! Seeking, zooming and panning on the timeline.
 
 use crate::open_run::paused_at;
-use conclave_engine::sim::{Micros, SECOND};
+use conclave_engine::sim::{Fault, Micros, SECOND, Target};
+use conclave_render::timeline::Shape;
+use conclave_render::timeline::draw_overview;
 use conclave_render::timeline::hit_test::Hit;
 use conclave_state::open_run::OpenRun;
 use conclave_state::timeline::{RepaintThrottle, Viewport};
@@ -144,4 +146,26 @@ fn repaints_are_limited_and_identical_ones_wait_longer() {
     });
     run.seek(SECOND);
     assert!(!viewport.with_scene(&run, |scene| repaints.is_redundant(scene, 0, 1_200.0)));
+}
+
+#[test]
+fn the_overview_keeps_the_latest_failover_readable_even_after_a_rewind() {
+    let (mut viewport, mut run) = show(Viewport::overview(false));
+    run.apply_action(Fault::Isolate(Target::Leader));
+    for at in [6 * END, SECOND] {
+        run.seek(at);
+        viewport.update_window(&run, false);
+        let shapes = viewport.with_scene(&run, draw_overview).shapes;
+        let labels: String = shapes
+            .iter()
+            .filter_map(|shape| if let Shape::Text(label) = shape { Some(label.text.as_str()) } else { None })
+            .collect();
+        for part in ["Waiting for a timeout", "Election", "N1 still thinks it leads"] {
+            assert!(labels.contains(part), "{labels}");
+        }
+        let layout = viewport.layout(&run);
+        for time in [SECOND, END + SECOND / 10, 3 * END] {
+            assert_near(layout.time_at(layout.x(time as f64)), time as f64);
+        }
+    }
 }

@@ -31,8 +31,8 @@ impl Teller<'_> {
         let service = self.service;
         match self.failover.cause.problem {
             Problem::Startup => t!("failover-problem-startup").into(),
-            Problem::Crashed => t!("failover-problem-crashed", service),
-            Problem::Paused => t!("failover-problem-paused", service),
+            Problem::Crashed => t!("failover-problem-crashed", service, leader),
+            Problem::Paused => t!("failover-problem-paused", service, leader),
             Problem::Frozen => t!("failover-problem-frozen").into(),
             Problem::NoQuorum { reached, total } => t!("failover-problem-no-quorum", leader, reached, total),
             Problem::CutOff(nodes) => t!("failover-problem-cut-off", leader, nodes = format_node_set(nodes)),

@@ -2,6 +2,7 @@
 
 use super::{Row, RowKind, Teller};
 use crate::formatting::{format_bytes, format_duration, printed_span};
+use crate::region_loss::describe_write_latency;
 use crate::step_down::describe_cause;
 use crate::store_damage::{describe_damage, describe_rejection};
 use crate::t;
@@ -40,6 +41,9 @@ impl Teller<'_> {
             None => t!("failover-cost-discarded", node = entries.node, count = entries.count),
         }));
         facts.extend(self.describe_old_leader(&cost));
+        if self.sim.facts().last_fault_at() <= mark.at {
+            facts.extend(describe_write_latency(self.sim));
+        }
         if let Some(promotion) = cost.promotion.filter(|promotion| !promotion.loses_writes()) {
             facts.push(t!("failover-cost-nothing-lost", synchronous = promotion.winner.is_synchronous));
         }

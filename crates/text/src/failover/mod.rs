@@ -121,7 +121,7 @@ fn service_kind(sim: &dyn Simulation) -> &'static str {
     match sim.service_record() {
         None => "none",
         Some(CoordinationState::Lease { .. }) if sim.replication().is_some() => "database",
-        Some(CoordinationState::Lease { .. }) => "lease",
+        Some(CoordinationState::Lease { .. }) => "lock",
         Some(CoordinationState::Partition { .. }) => "partition",
         Some(CoordinationState::Queue { .. } | CoordinationState::Session { .. }) => "queue",
     }
@@ -164,6 +164,7 @@ impl Teller<'_> {
     }
 
     fn service_name(&self) -> String {
-        t!("failover-service", service = self.service)
+        // Names replace the general phrase, but not a product's name.
+        t!("failover-service", service = if self.sim.labels().service.is_some() { "named" } else { self.service })
     }
 }

@@ -45,6 +45,7 @@ impl Teller<'_> {
     fn defeat_title(&self, attempt: &Attempt, defeat: Defeat) -> String {
         match (defeat, attempt.term) {
             (Defeat::SplitVote(_), _) => t!("headline-split-vote", in_term = self.words.in_term(attempt.term)),
+            (Defeat::Unseated, _) => t!("failover-led-briefly", node = attempt.node),
             _ if self.sim.has_service() => t!("failover-missed-turn", node = attempt.node),
             (_, Some(term)) => t!("failover-failed-to-win", node = attempt.node, term = self.words.term(term)),
             (_, None) => t!("failover-election-restarted").into(),
@@ -83,6 +84,7 @@ impl Teller<'_> {
                     reason = self.words.name("reason", reason.0)
                 )
             }
+            Defeat::Unseated => t!("failover-defeat-unseated", node, term_word = self.words.term_word()),
             Defeat::Unfinished => t!("failover-defeat-unfinished", node),
         };
         self.because_of(&attempt.faults, &clause)
@@ -120,7 +122,9 @@ impl Teller<'_> {
             }
             Obstacle::NoJointQuorum => t!("failover-obstacle-no-joint-quorum", past),
             Obstacle::NoValidQuorum => t!("failover-obstacle-no-valid-quorum", past),
-            Obstacle::ServiceDown => t!("failover-obstacle-service-down", past, service = self.service_name()),
+            Obstacle::ServiceDown { members } => {
+                t!("failover-obstacle-service-down", past, members, service = self.service_name())
+            }
             Obstacle::ServiceUnreachable => {
                 t!("failover-obstacle-service-unreachable", past, service = self.service_name())
             }

@@ -98,7 +98,8 @@ impl Teller<'_> {
                 None => {
                     let count = attempt.votes.len();
                     t!(
-                        "headline-vote-count",
+                        "headline-votes-to-lead",
+                        in_term = self.words.in_term(attempt.term),
                         node = attempt.node,
                         count,
                         needed = attempt.needed,

@@ -15,6 +15,7 @@ pub fn describe_cuts(sim: &dyn Simulation) -> Option<String> {
     let cuts: Vec<_> = pairs.filter(|&(a, b)| !network.is_linked(a, b)).collect();
     let is_cut_off = |node: Node| match sim.leader() {
         _ if sim.has_service() => topology.servers().all(|server| !network.is_linked(node.id(), server)),
+        _ if sim.facts().has_rival_claims() => false,
         leader => leader.is_some_and(|leader| !network.is_linked(leader, node.id())),
     };
     let nodes = sim.nodes_where(|node| node.is_up() && is_cut_off(node));

@@ -11,7 +11,7 @@ pub use crate::connectivity::{is_isolated_candidate, reachable_voters};
 pub use links::describe_cuts;
 pub use notes::{cluster_notes, describe_replication, read_note};
 pub use regions::describe_region_failures;
-pub use status::status_title;
+pub use status::{leader_title, status_title};
 pub use violations::describe_violation;
 
 use crate::failover::{Account, RowKind, tell};
@@ -123,6 +123,7 @@ fn summarize(sim: &dyn Simulation, account: &Account) -> Option<String> {
         RowKind::Cost if failover.previous.is_none() => text_of(RowKind::Win),
         RowKind::Cost => Some(format!("{} {}.", text_of(RowKind::Win)?, last.title)),
         RowKind::Win if failover.latest_defeat().is_some() => text_of(RowKind::Setbacks),
+        RowKind::Win if last.mark.is_some() && sim.facts().has_rival_claims() => Some(last.in_full()),
         _ => Some(last.text.clone()),
     }
 }

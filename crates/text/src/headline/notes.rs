@@ -1,11 +1,12 @@
 //! The facts about a cluster that belong to no failover. At rest, the headline gives the first one, and Details gives all.
 
 use super::links::{describe_cuts, name};
-use super::regions::{describe_region_failures, describe_write_latency};
+use super::regions::describe_region_failures;
 use crate::client_reads::{describe_stale_read, read_value};
 use crate::formatting::{format_list, format_node_set};
 use crate::lookup::Words;
 use crate::lookup::sentence_case;
+use crate::region_loss::describe_write_latency;
 use crate::store_damage::{damage_title, describe_rejection};
 use crate::t;
 use conclave_engine::sim::facts::Candidacy;
@@ -54,7 +55,7 @@ pub fn cluster_notes(words: &Words, sim: &dyn Simulation) -> Vec<String> {
         disabled_rules(words, sim),
         describe_replication(sim),
         describe_region_failures(sim),
-        describe_region_failures(sim).and_then(|_| describe_write_latency(sim)),
+        describe_write_latency(sim),
         describe_cuts(sim),
         describe_stopped(sim),
     ];

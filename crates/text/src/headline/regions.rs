@@ -1,8 +1,7 @@
-//! Says which regions have failed, whether a quorum remains, and how long a write takes without them.
+//! Says which regions have failed, and whether a quorum remains.
 
 use crate::formatting::format_list;
-use crate::{format_range, t};
-use conclave_engine::lab::commit_round_trip;
+use crate::t;
 use conclave_engine::sim::{NodeSet, Simulation};
 
 /// Names the regions that are down or cut off, and says whether a quorum remains. `None` if there is no such region.
@@ -57,10 +56,4 @@ pub fn describe_region_failures(sim: &dyn Simulation) -> Option<String> {
         sentences.push(t!("headline-quorum-lost").into());
     }
     Some(sentences.join(" "))
-}
-
-/// The network time of a commit. `None` unless a leader can reach a quorum.
-pub(super) fn describe_write_latency(sim: &dyn Simulation) -> Option<String> {
-    let trip = sim.leader().and_then(|leader| commit_round_trip(sim, leader));
-    trip.map(|trip| t!("headline-write-latency", time = format_range((trip.shortest, trip.longest))))
 }

@@ -30,7 +30,8 @@ pub fn status_title(words: &Words, sim: &dyn Simulation) -> String {
     election.or_else(|| Some(leader_title(words, sim, leader?))).unwrap_or_else(|| vacancy_title(sim, open))
 }
 
-fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> String {
+/// The title for a node that considers itself leader.
+pub fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> String {
     let replication = sim.replication();
     let database = replication.is_some();
     match sim.node(node).standing() {

@@ -98,7 +98,12 @@ fn find_failover(sim: &dyn Simulation, question: Question) -> Option<&Failover> 
         }),
         _ => false,
     };
-    facts.failovers().iter().map(AsRef::as_ref).rfind(answers)
+    facts
+        .failovers()
+        .iter()
+        .map(AsRef::as_ref)
+        .rfind(answers)
+        .or(facts.latest_failover().filter(|_| matches!(question, Question::Leader(_))))
 }
 
 /// Phrases a question for display.

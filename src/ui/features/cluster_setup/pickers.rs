@@ -9,7 +9,7 @@ use leptos::prelude::*;
 pub fn Pickers(session: Session) -> impl IntoView {
     let algorithm = Signal::derive(move || {
         let (id, preset) = session.setup().with(|setup| (setup.algorithm().id(), setup.scenario.preset));
-        t!("settings-algorithm-picker", algorithm = session.words().preset_algorithm_name(id, preset))
+        session.words().preset_algorithm_name(id, preset)
     });
     let cluster = Signal::derive(move || {
         session.setup().with(|setup| match setup.scenario.labels.regions.len() {

@@ -71,7 +71,9 @@ impl Facts<'_> {
             return false;
         }
         if self.sim.has_terms() {
-            return self.kernel.leadership.highest_term > leader.term();
+            // After a forced recovery, each side has its own voters, and their terms don't compare.
+            let is_independent = || self.sim.members_of(node) != self.sim.members() && leads_quorum(self.sim, node);
+            return self.kernel.leadership.highest_term > leader.term() && !is_independent();
         }
         let work = leader.work();
         let mut later = self.tenures().iter().rev().take_while(|tenure| tenure.process != node);

@@ -10,7 +10,9 @@ use conclave_engine::sim::facts::{Period, Periods};
 use conclave_engine::sim::{
     FencingMode, Micros, NodeSet, ProcessId, Simulation, Status, Verdict, check_linearizability,
 };
-use conclave_text::headline::{describe_cuts, describe_region_failures, describe_violation, headline, status_title};
+use conclave_text::headline::{
+    describe_cuts, describe_region_failures, describe_violation, headline, leader_title, status_title,
+};
 use conclave_text::messages::store_writes::summarize_corruption;
 use conclave_text::region_loss::{describe_service_placement, explain_region_loss};
 use conclave_text::{
@@ -39,8 +41,12 @@ pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &R
 }
 
 fn leadership(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
-    let has_leader = !simulation.facts().acting_leaders().is_empty();
-    let mut rows = vec![("At the end", if has_leader { status_title(words, simulation) } else { "No leader".into() })];
+    let title = match simulation.facts().acting_leaders().nodes().collect::<Vec<_>>()[..] {
+        [] => "No leader".into(),
+        [leader] => leader_title(words, simulation, leader),
+        _ => status_title(words, simulation),
+    };
+    let mut rows = vec![("At the end", title)];
     rows.extend(describe_cuts(simulation).map(|text| ("Network", text)));
     rows
 }

@@ -8,7 +8,7 @@ use conclave_state::open_run::Update;
 fn an_action_names_its_target_and_leaves_a_paused_run_paused() {
     let mut run = raft();
     run.apply_action(Fault::Crash(Target::Leader));
-    assert_eq!(told(&mut run), "You crashed N1.");
+    assert_eq!(told(&mut run), "You crashed leader N1. N1's heartbeats stopped.");
     assert_eq!((run.headline().title.as_str(), run.is_playing()), ("Leader N1 crashed", false));
 }
 
@@ -26,13 +26,13 @@ fn undo_rewinds_to_the_action_and_redo_repeats_it() {
     let mut run = raft();
     run.apply_action(crash(1));
     run.seek(3 * SECOND);
-    assert_told(&mut run, "is the leader in term 2");
+    assert_told(&mut run, "won term 2");
     run.undo();
     assert_eq!((run.now(), run.leader()), (SECOND, Some(ProcessId::Node(1))));
     run.redo();
     assert_eq!(told(&mut run), "Action undone.\nAction redone.");
     run.seek(3 * SECOND);
-    assert_told(&mut run, "is the leader in term 2");
+    assert_told(&mut run, "won term 2");
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn undo_and_redo_do_nothing_without_a_history() {
 fn acting_in_the_past_keeps_the_original_run_as_a_branch() {
     let mut run = branched();
     let original = run.runs().remove(1);
-    assert_told(&mut run, &format!("The original run is saved as {}.", original.name));
+    assert_told(&mut run, &format!("The original is under More, as {}.", original.name));
     assert_eq!((original.branched_at, original.latest_time, original.action_count), (Some(SECOND), 2 * SECOND, 1));
     run.rename_run(original.number, "First try");
     run.switch_to_run(original.number);

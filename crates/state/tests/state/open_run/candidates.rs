@@ -45,11 +45,7 @@ fn a_crashed_node_stays_down_and_casts_no_vote() {
 #[test]
 fn outcome_e_of_figure_8_starts_at_the_end_of_panel_c() {
     let mut run = paused_at(FIGURE_8, 849 * MILLISECOND);
-    assert!(
-        run.headline().details.contains("S3 follows the leader. S2 and S4 haven't heard from the new leader."),
-        "{:?}",
-        run.headline()
-    );
+    assert_eq!(run.headline().title, "S1 is the leader in term 4");
     run.start_run(setup("raft?scenario=raft-figure-8-e"));
     assert_eq!(run.now(), 849 * MILLISECOND);
 }

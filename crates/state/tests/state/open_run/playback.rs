@@ -82,13 +82,13 @@ fn the_other_side_of_a_comparison_follows_in_both_directions() {
 fn a_leader_is_announced_once_per_run() {
     let mut run = OpenRun::new(setup("raft"), true);
     play_until(&mut run, None, SECOND);
-    assert_eq!(told(&mut run).matches("N1 is the leader in term 1.").count(), 1);
+    assert_eq!(told(&mut run).matches("N1 won term 1.").count(), 1);
     run.seek(0);
     play_until(&mut run, None, SECOND);
     assert_eq!(told(&mut run), "");
     run.reset();
     run.seek(SECOND);
-    assert_told(&mut run, "N1 is the leader in term 1.");
+    assert_told(&mut run, "N1 won term 1.");
 }
 
 #[test]

@@ -103,7 +103,7 @@ fn a_handover_is_not_called_a_failure() {
         ("zookeeper", "resign: leader"),
         ("lease", "resign: leader"),
         ("kafka, settings: {controlled_shutdown: true}", "resign: leader"),
-        ("kafka", "transfer: {from: S1, to: 3}"),
+        ("kafka", "transfer: 3, from: S1"),
     ] {
         let player = play(cluster, &format!("at: 5s, {action}"), 15);
         assert_tells(&player, &["The scenario told ", "planned handover"]);
@@ -183,4 +183,19 @@ fn a_later_fault_that_changes_no_leader_ends_the_story() {
     let player = play("raft", "at: 2s, crash: leader; at: 4s, crash: 1", 5);
     let at_rest = headline(&words(&player), player.sim());
     assert_eq!((at_rest.account, at_rest.details.as_str()), (None, "N1 and N2 aren't running."));
+}
+
+#[test]
+fn a_winner_that_a_rival_unseats_at_once_is_a_failed_attempt() {
+    let player = play("paxos", "at: 2s, pause: leader", 3);
+    assert_tells(
+        &player,
+        &[
+            "paused leader N4",
+            "N1 noticed",
+            "N1 led only briefly",
+            "N3 won ballot 2·N3. It had the higher ballot",
+            "for 534 ms",
+        ],
+    );
 }

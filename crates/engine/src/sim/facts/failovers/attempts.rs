@@ -1,6 +1,7 @@
 //! The attempts to take over, and why each unsuccessful one failed.
 
-use super::fault_log::{FaultLog, Faults};
+use super::fault_log::FaultLog;
+use super::injected_faults::Faults;
 use super::obstacle::can_compete;
 use super::{Choice, Failover, Head, Mark};
 use crate::sim::facts::step::has_purpose;
@@ -53,6 +54,8 @@ pub enum Defeat {
     SplitVote(NodeSet),
     /// The voters had moved on to a higher term or ballot.
     Preempted,
+    /// It won, but a rival that hadn't heard of that unseated it.
+    Unseated,
     Refused(NodeSet, Reason),
     /// It timed out before the election had a result.
     Unfinished,
@@ -75,6 +78,7 @@ impl Defeat {
             Defeat::Outvoted => "outvoted",
             Defeat::SplitVote(_) => "split_vote",
             Defeat::Preempted => "preempted",
+            Defeat::Unseated => "unseated",
             Defeat::Refused(..) => "refused",
             Defeat::Unfinished => "unfinished",
         }
@@ -107,6 +111,16 @@ impl Failover {
         self.attempts.push(attempt);
     }
 
+    /// Takes back a result that didn't last.
+    pub(super) fn reopen(&mut self, sim: &dyn Simulation) {
+        self.win = None;
+        self.chosen = None;
+        self.ended = None;
+        for attempt in &mut self.attempts {
+            attempt.defeat.get_or_insert((Mark::now(sim), Defeat::Unseated));
+        }
+    }
+
     /// Follows the candidacies of an algorithm that counts votes. A failover that `is_new` takes on those in progress.
     pub(super) fn update_campaigns(
         &mut self,
@@ -131,7 +145,9 @@ impl Failover {
             let Some(candidacy) = candidacies.recent().iter().rfind(is_own) else { continue };
             attempt.votes = candidacy.votes;
             if sim.node(attempt.node).is_leader() && sim.node(attempt.node).term() == attempt.term {
-                attempt.defeat.take_if(|_| candidacies.latest_of(attempt.node) == Some(candidacy));
+                attempt.defeat.take_if(|(_, defeat)| {
+                    *defeat != Defeat::Unseated && candidacies.latest_of(attempt.node) == Some(candidacy)
+                });
             } else if attempt.defeat.is_none() && !can_still_win(sim, candidacy) {
                 let (defeat, faults) = find_defeat(sim, log, candidacy);
                 attempt.defeat = Some((Mark::now(sim), defeat));
@@ -196,7 +212,7 @@ impl Failover {
         let rival = self.defeats().rfind(|(other, mark, _)| other.node != node && mark.at > began);
         let head = match rival {
             Some((rival, ..)) if rival.term == candidacy.term => Head::Faster,
-            Some((_, _, Defeat::Preempted)) => Head::Higher,
+            Some((_, _, Defeat::Preempted | Defeat::Unseated)) => Head::Higher,
             _ if own.is_some_and(|attempt| attempt.is_ordered) => Head::Ordered,
             _ if !self.stalls.is_empty() || self.defeats().any(|(other, ..)| other.began.at < began) => Head::Next,
             _ => Head::First,

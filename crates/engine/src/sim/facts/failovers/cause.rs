@@ -1,6 +1,7 @@
 //! What went wrong with a leader, and which faults did it.
 
-use super::fault_log::{FaultLog, Faults};
+use super::fault_log::FaultLog;
+use super::injected_faults::Faults;
 use crate::sim::facts::StepDownCause;
 use crate::sim::{NodeSet, ProcessId, Simulation};
 

@@ -1,8 +1,8 @@
 //! Remembers which fault stopped each process, cut each link and lost each message, whatever the history's capacity.
 
-use super::{Mark, Silence};
+use super::Silence;
+use super::injected_faults::{Faults, InjectedFault, injected};
 use crate::sim::facts::Step;
-use crate::sim::faults::descriptions::FieldRef;
 use crate::sim::{
     Action, Fault, Flight, FlightState, LossReason, MessageSelector, Micros, NetworkConfig, Node, ProcessId,
     SettingScope, Simulation, Status, Target, Value,
@@ -11,57 +11,6 @@ use std::sync::Arc;
 
 /// Past this many lost messages or recent faults, the older half is forgotten.
 const MAX_REMEMBERED: usize = 128;
-
-/// A fault, repair or command that took effect. Roles such as `leader` are replaced by the nodes that held them.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct InjectedFault {
-    pub mark: Mark,
-    /// Its position among the history's actions.
-    pub index: usize,
-    pub action: Action,
-}
-
-impl InjectedFault {
-    pub(super) fn cuts_one_link(&self) -> bool {
-        matches!(self.action.fault, Fault::CutLink { .. })
-    }
-}
-
-/// A set of faults, in the order in which they were injected.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Faults(Vec<Arc<InjectedFault>>);
-
-impl Faults {
-    pub fn all(&self) -> &[Arc<InjectedFault>] {
-        &self.0
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
-    pub(super) fn of(fault: Option<&Arc<InjectedFault>>) -> Faults {
-        Faults(Vec::from_iter(fault.cloned()))
-    }
-
-    pub(super) fn add(&mut self, fault: Option<&Arc<InjectedFault>>) {
-        if let Some(fault) = fault
-            && let Err(position) = self.0.binary_search_by_key(&fault.mark, |known| known.mark)
-        {
-            self.0.insert(position, fault.clone());
-        }
-    }
-
-    pub(super) fn merge(&mut self, other: &Faults) {
-        other.0.iter().for_each(|fault| self.add(Some(fault)));
-    }
-
-    /// The faults that `other` doesn't have.
-    pub fn without(&self, other: &Faults) -> Faults {
-        let is_new = |fault: &&Arc<InjectedFault>| other.0.iter().all(|known| known.mark != fault.mark);
-        Faults(self.0.iter().filter(is_new).cloned().collect())
-    }
-}
 
 /// The latest time that a process was stopped or a link was cut.
 #[derive(Clone, Debug)]
@@ -296,37 +245,5 @@ fn changes_timing(sim: &dyn Simulation, action: &Action, links: Links, since: Mi
             _ => matches!(scope, SettingScope::Protocol | SettingScope::Network),
         },
         _ => false,
-    }
-}
-
-fn injected(sim: &dyn Simulation, step: &Step) -> Option<InjectedFault> {
-    let actions = &sim.history().actions;
-    let took_effect = |action: &&Action| step.is_action() && !step.has_failed && !action.fault.is_client_request();
-    let mut action = actions.last().filter(took_effect)?.clone();
-    action.resolve_roles(sim);
-    Some(InjectedFault { mark: Mark::now(sim), index: actions.len() - 1, action })
-}
-
-impl Action {
-    /// Replaces the roles that `target` doesn't cover, such as a link's far end, with the nodes that hold them. The
-    /// action must be the simulation's latest step.
-    pub fn resolve_roles(&mut self, sim: &dyn Simulation) {
-        let resolve = |target: &mut Target| *target = sim.resolve(*target).map_or(*target, Target::Process);
-        // A leader that steps down as it begins a transfer changes who holds the roles.
-        let has_same_roles = sim.leader() == self.target;
-        for field in self.fault.describe().fields {
-            match field.value {
-                FieldRef::Endpoints(from, to, _) => [from, to].into_iter().for_each(resolve),
-                FieldRef::Successor(Some(to)) if has_same_roles => resolve(to),
-                FieldRef::Groups(groups) => groups.iter_mut().flatten().for_each(resolve),
-                FieldRef::Messages(
-                    MessageSelector::Matching { from, to, .. } | MessageSelector::All { from, to, .. },
-                    _,
-                ) => {
-                    from.iter_mut().chain(to).for_each(resolve);
-                }
-                _ => {}
-            }
-        }
     }
 }

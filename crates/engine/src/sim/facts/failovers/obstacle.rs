@@ -1,7 +1,8 @@
 //! What keeps every node from taking over.
 
 use super::cause::reaches_working_server;
-use super::fault_log::{FaultLog, Faults};
+use super::fault_log::FaultLog;
+use super::injected_faults::Faults;
 use super::{Failover, Mark};
 use crate::sim::{Exclusion, Micros, NodeSet, ProcessId, Simulation};
 
@@ -30,7 +31,10 @@ pub enum Obstacle {
     NoJointQuorum,
     /// A majority is connected, but lacks the voting weight or disagrees about the membership.
     NoValidQuorum,
-    ServiceDown,
+    /// No majority of the service's members works.
+    ServiceDown {
+        members: usize,
+    },
     /// No running node reaches the service.
     ServiceUnreachable,
     /// The servers that could win all vote for this one, which can't reach a quorum.
@@ -58,7 +62,7 @@ impl Obstacle {
             Obstacle::NoQuorum { .. } => "no_quorum",
             Obstacle::NoJointQuorum => "no_joint_quorum",
             Obstacle::NoValidQuorum => "no_valid_quorum",
-            Obstacle::ServiceDown => "service_down",
+            Obstacle::ServiceDown { .. } => "service_down",
             Obstacle::ServiceUnreachable => "service_unreachable",
             Obstacle::UnreachableFavorite(_) => "unreachable_favorite",
             Obstacle::LockDelay(_) => "lock_delay",
@@ -83,7 +87,8 @@ impl Obstacle {
         }
         if sim.has_service() {
             let is_up = sim.topology().servers().any(|server| reaches_working_server(sim, server));
-            return Some(if is_up { Obstacle::ServiceUnreachable } else { Obstacle::ServiceDown });
+            let members = sim.service_quorum().map_or(sim.topology().servers.into(), |quorum| quorum.total);
+            return Some(if is_up { Obstacle::ServiceUnreachable } else { Obstacle::ServiceDown { members } });
         }
         if !sim.members().outgoing_voters.is_empty() {
             return Some(Obstacle::NoJointQuorum);
@@ -115,8 +120,13 @@ pub(super) fn can_compete(sim: &dyn Simulation, node: ProcessId) -> bool {
 impl Failover {
     pub(super) fn update_stall(&mut self, sim: &dyn Simulation, log: &FaultLog) {
         let Some(obstacle) = Obstacle::find(sim, self) else { return self.end_stall(sim, log) };
-        if let Some(stall) = self.stalls.last_mut().filter(|stall| stall.ended.is_none()) {
+        // An obstacle that comes back by itself was never gone.
+        let continues = |stall: &&mut Stall| {
+            stall.ended.is_none_or(|ended| stall.obstacle == obstacle && sim.facts().last_fault_at() < ended.at)
+        };
+        if let Some(stall) = self.stalls.last_mut().filter(continues) {
             stall.obstacle = obstacle;
+            stall.ended = None;
             return;
         }
         let mut faults = match obstacle {

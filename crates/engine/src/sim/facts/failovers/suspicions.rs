@@ -1,10 +1,11 @@
 //! Traces each node's loss of faith in its leader back to the node that doubted first, and to the reason.
 
-use super::fault_log::{FaultLog, Faults};
+use super::fault_log::FaultLog;
+use super::injected_faults::Faults;
 use super::{Cause, Detection, Mark, Means, Problem, Silence};
 use crate::sim::cluster::term_and_role::RoleState;
 use crate::sim::facts::{Step, StepDownCause};
-use crate::sim::{EventKind, Fault, Micros, ProcessId, Role, Simulation};
+use crate::sim::{EventKind, Fault, Micros, Note, ProcessId, Role, Simulation};
 
 /// The observation that an election goes back to.
 #[derive(Clone, Debug)]
@@ -102,6 +103,7 @@ fn find_means(sim: &dyn Simulation, log: &FaultLog, step: &Step, step_down: Opti
         (_, Some(EventKind::TimerFired { .. }), _) if is_forced().is_some() => Means::Ordered,
         (_, Some(EventKind::TimerFired { .. }), _) => Means::Timeout(sim.now() - step.timer_set_at),
         (_, Some(EventKind::LinkChanged { peer, .. }), _) => Means::ConnectionClosed(peer),
+        (.., Some(leader)) if step.notes.contains(&Note::LeaderLost { leader }) => Means::ConnectionClosed(leader),
         (.., Some(sender)) => Means::Message(sender),
         _ if step.is_action() && step.started.is_empty() => Means::Ordered,
         _ => Means::Started,

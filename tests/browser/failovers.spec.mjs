@@ -1,0 +1,63 @@
+// The rows that tell a failover, and the Timeout control.
+import { PlayPage } from "./pages/play.mjs";
+import { checkScreens } from "./support/screens.mjs";
+import { expect, test } from "./support/test.mjs";
+
+// The user cuts off the leader, and drops a vote for the first candidate.
+const DROPPED_VOTE =
+  "#/play/raft?s=1.DgABAgAFCgEBAAKw6gGQTgSchxwAAAq43gYAAQqdgQgACQIDCgwOAgYI-9YaAAwADgwBu8ZiQAABAAG1AWhRUC4KENEThxFaENUTdhQAESgQuRJdEvA.nxMU4";
+
+test("the rows tell a failover, and each goes to its moment", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open(DROPPED_VOTE);
+  await expect(play.title).toHaveText("N3 took over after 880 ms");
+  await expect(play.failoverRows).toContainText([
+    "You cut off N1 and N2",
+    "N4 noticed after 389 ms",
+    "You dropped N5's vote",
+    "N3 won term 3",
+    "N1 still thinks it leads, but can't commit.",
+  ]);
+  await expect(play.warningBadge).toBeHidden();
+  const check = () => expect(play.failoverRows.last()).toBeInViewport({ ratio: 0.99 });
+  await checkScreens(page, { viewports: ["phone", "projector", "desktop"], check });
+
+  await play.failoverRows.nth(1).click();
+  await expect(play.title).toHaveText("N4 is asking for votes");
+  await play.failoverRows.nth(2).getByRole("button").first().press("Enter");
+  await expect(play.title).toHaveText("N4 lost the election");
+});
+
+test("a phone shows the current row, and the others with the phases on a tap", async ({ page }) => {
+  const play = new PlayPage(page);
+  await page.setViewportSize({ width: 375, height: 812 });
+  await play.open(DROPPED_VOTE);
+  await expect(play.failoverRows).toHaveCount(1);
+  await play.allRowsButton.click();
+  await expect(play.failoverRows).toHaveCount(5);
+  await expect(play.phases).toHaveText([/389 ms/, /48 ms/, /337 ms/, /106 ms/]);
+  await expect(play.phases.last()).toBeInViewport();
+});
+
+test("a shorter timeout replays the crash with a shorter wait, and Back restores the run", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open();
+  await play.press("k");
+  await play.timeoutButton.click();
+  await expect(play.timeoutSlider).toBeFocused();
+  const before = await play.timeoutSlider.getAttribute("aria-valuetext");
+  await play.timeoutSlider.fill("2");
+  await expect(play.failoverRows.nth(1)).toContainText(/noticed after [12]?\d\d ms/);
+  await expect(play.failoverRows.first()).toContainText("You crashed leader");
+  await play.press("Escape");
+  await page.goBack();
+  await expect(play.title).toHaveText("Leader N1 crashed");
+  await play.timeoutButton.click();
+  await expect(play.timeoutSlider).toHaveAttribute("aria-valuetext", before);
+});
+
+test("the timeout lesson shows the same phases", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open("#/learn/short-and-long/7");
+  await expect(play.phases).toContainText(["Waiting for a timeout", "Election"]);
+});
