@@ -187,5 +187,5 @@ bully-without-no_attempt_number = Ein Knoten akzeptiert Antworten auf frühere W
 bully-for-no_attempt_number = Ein verspätetes OK lässt keinen Knoten auf einen abgestürzten Knoten warten.
 bully-without-no_incarnation = Ein Knoten akzeptiert Antworten auf Nachrichten, die er vor seinem Absturz gesendet hat.
 bully-for-no_incarnation = Eine Antwort auf eine Wahl vor dem Absturz hält einen neu gestarteten Knoten nicht auf.
-bully-failover-higher_ids = Er wartete vergeblich auf ein OK von { $nodes }.
 bully-failover-progress = Jeder Kandidat fordert die höheren IDs heraus, und wer keine Antwort bekommt, gewinnt.
+bully-failover-highest_id = Er forderte die höheren IDs heraus, und keine antwortete.

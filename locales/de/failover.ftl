@@ -31,6 +31,7 @@ failover-outcome-first = { $node } wurde nach { $time } der erste Leader
 failover-outcome-again = { $node } führt nach { $time } wieder
 failover-outcome-recovered = { $node } ist nach { $time } zurück
 failover-outcome-reunited = { $node } setzte sich nach { $time } durch
+failover-outcome-at-once = { $node } übernahm sofort
 
 ## What broke
 
@@ -92,6 +93,7 @@ failover-problem-unheard = { $node } hörte nichts mehr von { $leader }, denn { 
 failover-problem-unanswered = { $leader } bekam nicht rechtzeitig Antwort, denn { $why }.
 failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
 failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
+failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
 failover-silence-cut = eine Verbindung war getrennt
 failover-silence-stopped = { $node } lief nicht
 failover-silence-lost =
@@ -112,8 +114,8 @@ failover-unnoticed = Noch unbemerkt
 failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hörte.
 failover-means-timeout =
     { $has_connection ->
-        [true] Die Verbindung blieb offen, also wartete er { $timeout } ab der letzten Nachricht.
-       *[false] Sein Timer lief ab, { $timeout } nach dem letzten Heartbeat.
+        [true] Die Verbindung blieb offen, aber still, bis sein Timeout ({ $timeout }) ablief.
+       *[false] Sein Timer lief ab, { $timeout } nach Ankunft des letzten Heartbeats.
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
@@ -124,7 +126,7 @@ failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
 failover-means-stepped-down = Er trat zurück: { $reason }.
 failover-means-expired =
     { $service ->
-        [queue] Die Session von { $leader } ({ $timeout }) lief ab, was seinen Znode löschte.
+        [queue] Bei der ersten Prüfung nach { $timeout } Stille endete die Session von { $leader }, und sein Znode wurde gelöscht.
         [partition] Die Session von { $leader } lief ab, { $timeout } nach dem letzten Heartbeat.
         [database] Der Leader-Key lief ab, { $timeout } nach der letzten Erneuerung.
        *[lock] Die Lease lief ab, { $timeout } nach der letzten Erneuerung.
@@ -143,6 +145,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = Er sah, dass der Eintrag noch ihn nannte.
 failover-means-rebalance = Er prüft regelmäßig, ob der bevorzugte Leader führt.
+failover-means-electing = Er war noch in einer früheren Wahl.
 failover-awaits-heartbeat = Mit dem nächsten Heartbeat erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->
@@ -156,6 +159,7 @@ failover-awaits-expiry =
 failover-attempts-failed = { $count } Versuche scheiterten
 failover-failed-to-win = { $node } scheiterte in { $term }
 failover-missed-turn = { $node } verpasste seinen Einsatz
+failover-led-briefly = { $node } führte nur kurz
 failover-election-restarted = Die Wahl musste neu beginnen
 failover-blocked = { $time } lang blockiert
 failover-blocked-until =
@@ -205,6 +209,8 @@ failover-defeat-split = { $rivals } teilten sich die Stimmen, sodass niemand { $
 failover-defeat-preempted = { $node } wurde überholt ({ $term_word } zu niedrig)
 failover-defeat-refused = { $node } bekam von { $voters } eine Absage: { $reason }
 failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
+failover-defeat-unseated = { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
+failover-defeat-no-quorum = { $node } erreichte nur { $reached } der { $needed } nötigen Stimmberechtigten
 failover-obstacle-none-running =
     kein Knoten { $past ->
         [true] lief
@@ -264,6 +270,11 @@ failover-obstacle-yields =
         [true] { $node } ließ dem besseren Kandidaten { $rival } den Vortritt, der nicht übernehmen konnte
        *[false] { $node } lässt dem besseren Kandidaten { $rival } den Vortritt, der nicht übernehmen kann
     }
+failover-obstacle-no-joint-quorum =
+    kein Knoten { $past ->
+        [true] erreichte
+       *[false] erreicht
+    } die Mehrheit der alten und der neuen Stimmberechtigten
 
 ## Who won
 
@@ -277,6 +288,7 @@ failover-won-term =
        *[none] { $node } gewann { $term }
     }
 failover-kept = { $node } behielt die Führung
+failover-next = { $node } ist als Nächster dran
 failover-undecided = Noch kein Gewinner
 failover-choice-repaired = { $faults }, bevor ein anderer Knoten übernahm.
 failover-choice-recovered = Er war zurück, bevor ein anderer Knoten übernahm.
@@ -285,10 +297,11 @@ failover-head-next = Sein Timer lief als nächster ab
 failover-head-ordered = Er fragte auf Anweisung
 failover-head-faster = Er erreichte die Wähler zuerst
 failover-head-higher = Er lag höher ({ $term_word })
+failover-head-only = Nur er erreichte genug Stimmberechtigte
 failover-choice-votes = { $head }, und er bekam die Mehrheit: { $count } von { $total } { $unit }.
 failover-choice-epoch = Seine Historie war die neueste: Epoche { $own } gegenüber { $other } bei { $rival }.
 failover-choice-zxid = Seine letzte Transaktion war die neueste: zxid { $own } gegenüber { $other } bei { $rival }.
-failover-choice-server-id = Sein Log war so neu wie das von { $rival }, also entschied seine höhere Server-ID.
+failover-choice-server-id = Kein Log war neuer als seines, also entschied seine höhere Server-ID.
 failover-choice-highest-id =
     { $higher ->
         [0] Er hat die höchste ID.
@@ -317,23 +330,26 @@ failover-choice-synchronous = Er war der synchrone Standby.
 failover-choice-only-replica = Kein anderes Replikat bewarb sich.
 failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-Ahead-Log (WAL) als { $rival }.
 failover-choice-priority = Er hatte so viele Daten wie { $rival } und eine höhere failover_priority.
-failover-choice-first-of-equals = Er hatte so viele Daten wie { $rival } und holte den Leader-Key zuerst.
+failover-choice-first-of-equals = Kein Replikat hatte mehr Daten, und er holte den Leader-Key zuerst.
 failover-choice-unstated = Er erklärte sich zum Leader.
-failover-left-isr =
-    { $nodes } { $count ->
-        [one] stand
-       *[other] standen
-    } nicht mehr darauf.
 failover-passed-over =
     { $reason ->
         [nofailover] { $node } hatte mehr Daten, trägt aber nofailover.
         [unregistered] { $node } wurde nicht gefragt, weil sein Member-Key abgelaufen war.
        *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
     }
+failover-absent = Nicht im Rennen: { $nodes }.
+failover-absence =
+    { $nodes } ({ $state ->
+        [down] ausgefallen
+        [paused] pausiert
+        [out_of_sync] nicht synchron
+       *[cut_off] abgeschnitten
+    })
 failover-progress-turn =
     { $is_available ->
-        [true] { $node } ist an der Reihe, weiß es aber noch nicht.
-       *[false] { $node } ist an der Reihe, ist aber nicht verfügbar und muss erst ausscheiden.
+        [true] { $service } hat ihn eingetragen, aber er weiß es noch nicht.
+       *[false] { $service } hat ihn eingetragen, aber er ist nicht verfügbar und muss erst ausscheiden.
     }
 failover-progress-synchronizing = Der gewählte Server muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
 failover-progress-service =
@@ -372,7 +388,7 @@ failover-cost-discarded =
 failover-cost-nothing-lost =
     { $synchronous ->
         [true] Kein bestätigter Schreibvorgang ging verloren.
-       *[false] Kein bestätigter Schreibvorgang ging verloren, aber nur, weil das Replikat keinen Rückstand hatte.
+       *[false] Kein bestätigter Schreibvorgang ging verloren, aber nur, weil { $node } keinen Rückstand hatte.
     }
 failover-cost-lingers =
     { $state ->
@@ -383,6 +399,8 @@ failover-cost-lingers =
     }
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
 failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
+failover-cost-other-winners = der Sieg wurde auch von { $nodes } beansprucht
+failover-cost-late-outage = Die letzten { $time } arbeitete kein Leader.
 
 ## Where the time went
 
@@ -396,17 +414,6 @@ failover-phase-retry = Erneutes Warten
 failover-phase-takeover = Übernahme
 failover-phase-election = Wahl
 failover-phase-synchronization = Log-Abgleich
-failover-lingering = { $node } hält sich noch für den Leader
-failover-lingering-short = auch { $node }
-failover-outcome-at-once = { $node } übernahm sofort
-failover-obstacle-no-joint-quorum =
-    kein Knoten { $past ->
-        [true] erreichte
-       *[false] erreicht
-    } die Mehrheit der alten und der neuen Stimmberechtigten
-failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
-failover-defeat-unseated = { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
-failover-led-briefly = { $node } führte nur kurz
 failover-phase-short =
     { $phase ->
         [still_leading] Arbeitet
@@ -416,3 +423,6 @@ failover-phase-short =
         [synchronization] Abgleich
        *[other] Warten
     }
+failover-phase-unanswered = Warten auf stumme Knoten
+failover-lingering = { $node } hält sich noch für den Leader
+failover-lingering-short = auch { $node }

@@ -161,7 +161,7 @@ headline-without-service =
     { $database ->
         [true] Primary
        *[false] Leader
-    } { $node } erreicht den Dienst nicht
+    } { $node } erreicht { $service } nicht
 headline-leader-cut-off = Leader { $node } hat Follower verloren
 headline-primary = { $node } ist der Primary
 headline-synchronizing = Die Logs werden abgeglichen

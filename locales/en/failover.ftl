@@ -31,6 +31,7 @@ failover-outcome-first = { $node } became the first leader after { $time }
 failover-outcome-again = { $node } leads again after { $time }
 failover-outcome-recovered = { $node } recovered after { $time }
 failover-outcome-reunited = { $node } prevailed after { $time }
+failover-outcome-at-once = { $node } took over at once
 
 ## What broke
 
@@ -92,6 +93,7 @@ failover-problem-unheard = { $node } stopped hearing from { $leader }, because {
 failover-problem-unanswered = { $leader } got no answer in time, because { $why }.
 failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
 failover-problem-unknown = { $leader } was running and connected at the time.
+failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
 failover-silence-cut = a link was cut
 failover-silence-stopped = { $node } wasn't running
 failover-silence-lost =
@@ -112,8 +114,8 @@ failover-unnoticed = Not noticed yet
 failover-means-first-timeout = Its timer ran out before it heard from a leader.
 failover-means-timeout =
     { $has_connection ->
-        [true] The connection stayed open, so it waited for { $timeout } after the last message.
-       *[false] Its timer ran out, { $timeout } after the last heartbeat.
+        [true] The connection stayed open but silent, until its { $timeout } timeout ran out.
+       *[false] Its timer ran out, { $timeout } after the last heartbeat arrived.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
@@ -124,7 +126,7 @@ failover-means-ordered = It was told to act at once.
 failover-means-stepped-down = It stepped down: { $reason }.
 failover-means-expired =
     { $service ->
-        [queue] { $leader }'s { $timeout } session expired, which deleted its znode.
+        [queue] At its first check after { $timeout } of silence, it ended { $leader }'s session and deleted its znode.
         [partition] { $leader }'s session expired, { $timeout } after its last heartbeat.
         [database] The leader key expired, { $timeout } after its last renewal.
        *[lock] The lease expired, { $timeout } after its last renewal.
@@ -143,6 +145,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = It found that the record still named it.
 failover-means-rebalance = It checks regularly whether the preferred leader leads.
+failover-means-electing = It was still in an earlier election.
 failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->
@@ -156,6 +159,7 @@ failover-awaits-expiry =
 failover-attempts-failed = { $count } attempts failed
 failover-failed-to-win = { $node } failed to win { $term }
 failover-missed-turn = { $node } missed its turn
+failover-led-briefly = { $node } led only briefly
 failover-election-restarted = The election had to start again
 failover-blocked = Blocked for { $time }
 failover-blocked-until =
@@ -205,6 +209,8 @@ failover-defeat-split = { $rivals } split the vote, so no candidate got { $neede
 failover-defeat-preempted = a higher { $term_word } overtook { $node }'s
 failover-defeat-refused = { $voters } refused { $node }: { $reason }
 failover-defeat-unfinished = { $node } gave up waiting for a result
+failover-defeat-unseated = { $node } won, but a rival's higher { $term_word } unseated it
+failover-defeat-no-quorum = { $node } could reach only { $reached } of the { $needed } voters that it needed
 failover-obstacle-none-running =
     no node { $past ->
         [true] was
@@ -264,6 +270,11 @@ failover-obstacle-yields =
         [true] { $node } yielded to { $rival }, a better candidate that couldn't
        *[false] { $node } yields to { $rival }, a better candidate that can't
     } take over
+failover-obstacle-no-joint-quorum =
+    no node { $past ->
+        [true] reached
+       *[false] reaches
+    } a majority of both the old and the new voters
 
 ## Who won
 
@@ -277,6 +288,7 @@ failover-won-term =
        *[none] { $node } won { $term }
     }
 failover-kept = { $node } kept the leadership
+failover-next = { $node } is next
 failover-undecided = No winner yet
 failover-choice-repaired = { $faults } before another node took over.
 failover-choice-recovered = It was back before another node took over.
@@ -285,10 +297,11 @@ failover-head-next = Its timer ran out next
 failover-head-ordered = It was told to ask
 failover-head-faster = It reached the voters first
 failover-head-higher = It had the higher { $term_word }
+failover-head-only = Only it could reach enough voters
 failover-choice-votes = { $head }, and it got a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
-failover-choice-server-id = Its log was as new as { $rival }'s, so its higher server ID decided.
+failover-choice-server-id = No log was newer than its own, so its higher server ID decided.
 failover-choice-highest-id =
     { $higher ->
         [0] It has the highest ID.
@@ -317,23 +330,26 @@ failover-choice-synchronous = It was the synchronous standby.
 failover-choice-only-replica = No other replica competed.
 failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.
 failover-choice-priority = It had as much data as { $rival }, and a higher failover_priority.
-failover-choice-first-of-equals = It had as much data as { $rival }, and claimed the leader key first.
+failover-choice-first-of-equals = No replica had more data, and it claimed the leader key first.
 failover-choice-unstated = It declared itself the leader.
-failover-left-isr =
-    { $nodes } { $count ->
-        [one] was
-       *[other] were
-    } no longer on it.
 failover-passed-over =
     { $reason ->
         [nofailover] { $node } had more data but is tagged nofailover.
         [unregistered] { $node } wasn't asked, because its member key had expired.
        *[unreachable] { $node } had more data but didn't answer.
     }
+failover-absent = { $nodes } couldn't compete.
+failover-absence =
+    { $nodes } ({ $state ->
+        [down] down
+        [paused] paused
+        [out_of_sync] out of sync
+       *[cut_off] cut off
+    })
 failover-progress-turn =
     { $is_available ->
-        [true] It is { $node }'s turn, but { $node } doesn't know yet.
-       *[false] It is { $node }'s turn, but { $node } is unavailable and has to time out too.
+        [true] { $service } has it on record, but it doesn't know yet.
+       *[false] { $service } has it on record, but it is unavailable and has to time out too.
     }
 failover-progress-synchronizing = The elected server must bring a quorum up to date before it may lead.
 failover-progress-service =
@@ -372,7 +388,7 @@ failover-cost-discarded =
 failover-cost-nothing-lost =
     { $synchronous ->
         [true] No acknowledged write was lost.
-       *[false] No acknowledged write was lost, but only because the replica had no lag.
+       *[false] No acknowledged write was lost, but only because { $node } had no lag.
     }
 failover-cost-lingers =
     { $state ->
@@ -383,6 +399,8 @@ failover-cost-lingers =
     }
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
+failover-cost-other-winners = { $nodes } missed the result and claimed the win too
+failover-cost-late-outage = No leader worked for the last { $time }.
 
 ## Where the time went
 
@@ -396,17 +414,6 @@ failover-phase-retry = Waiting again
 failover-phase-takeover = Takeover
 failover-phase-election = Election
 failover-phase-synchronization = Syncing logs
-failover-lingering = { $node } still thinks it leads
-failover-lingering-short = { $node } too
-failover-outcome-at-once = { $node } took over at once
-failover-obstacle-no-joint-quorum =
-    no node { $past ->
-        [true] reached
-       *[false] reaches
-    } a majority of both the old and the new voters
-failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
-failover-defeat-unseated = { $node } won, but a rival's higher { $term_word } unseated it
-failover-led-briefly = { $node } led only briefly
 failover-phase-short =
     { $phase ->
         [still_leading] Working
@@ -416,3 +423,6 @@ failover-phase-short =
         [synchronization] Sync
        *[other] Waiting
     }
+failover-phase-unanswered = Waiting for silent nodes
+failover-lingering = { $node } still thinks it leads
+failover-lingering-short = { $node } too

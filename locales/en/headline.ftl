@@ -167,7 +167,7 @@ headline-without-service =
     { $database ->
         [true] Primary
        *[false] Leader
-    } { $node } can't reach the service
+    } { $node } can't reach { $service }
 headline-leader-cut-off = Leader { $node } has lost followers
 headline-primary = { $node } is the primary
 headline-synchronizing = The logs are being synchronized

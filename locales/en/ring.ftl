@@ -137,5 +137,5 @@ ring-without-no_end = The ID of a crashed node circles the ring forever.
 ring-for-no_end = The ID of a crashed node is discarded after one trip around the ring.
 ring-without-no_starting_over = Participants do not restart an election that produces no leader.
 ring-for-no_starting_over = An election that produces no leader is retried.
-ring-failover-higher_ids = That ID went around the ring, skipping { $nodes }.
 ring-failover-progress = The highest ID is passed on until it returns to its owner.
+ring-failover-highest_id = Its ID was the highest to go around the ring.

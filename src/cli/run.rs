@@ -43,7 +43,7 @@ pub struct RunArgs {
     /// The option of a figure's choices to run. [default: the figure's default option]
     #[arg(long, value_name = "LABEL")]
     choice: Option<String>,
-    /// Print the outcome and a short timeline instead of JSON.
+    /// Print each failover, the outcome and a short timeline instead of JSON.
     #[arg(long, conflicts_with_all = ["events", "shiviz", "document"])]
     text: bool,
     /// Print each event as a line of JSON before the summary.

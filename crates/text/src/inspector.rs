@@ -31,6 +31,19 @@ pub fn format_value(words: &Words, value: &DisplayValue) -> String {
     }
 }
 
+/// A sentence with a node's vote counts in the old and the new configuration during a membership change (joint
+/// consensus). `None` at other times.
+pub fn joint_tally(inspection: &Inspection) -> Option<String> {
+    let (tally, voters) = (inspection.quorum.as_ref()?, inspection.joint_voters()?);
+    let [(old, old_needed), (new, new_needed)] = voters.map(|voters| {
+        let needed = voters.len() / 2 + 1;
+        let granted =
+            tally.voters.iter().filter(|(voter, vote)| *vote == VoterStatus::Counted && voters.contains(*voter));
+        (granted.count().min(needed), needed)
+    });
+    Some(t!("headline-joint-votes", old, old_needed, new, new_needed))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -45,17 +58,4 @@ mod tests {
             QuorumCount { kind: conclave_engine::sim::QuorumKind::Heard, voters: votes, needed: 3, binding: true };
         assert_eq!(format_tally(&Words::for_algorithm("raft"), &tally), "4 of 5 nodes responding, 3 needed");
     }
-}
-
-/// A sentence with a node's vote counts in the old and the new configuration during a membership change (joint
-/// consensus). `None` at other times.
-pub fn joint_tally(inspection: &Inspection) -> Option<String> {
-    let (tally, voters) = (inspection.quorum.as_ref()?, inspection.joint_voters()?);
-    let [(old, old_needed), (new, new_needed)] = voters.map(|voters| {
-        let needed = voters.len() / 2 + 1;
-        let granted =
-            tally.voters.iter().filter(|(voter, vote)| *vote == VoterStatus::Counted && voters.contains(*voter));
-        (granted.count().min(needed), needed)
-    });
-    Some(t!("headline-joint-votes", old, old_needed, new, new_needed))
 }

@@ -32,22 +32,21 @@ pub fn FailoverRows(session: Session) -> impl IntoView {
     let told =
         move || session.headline().with(|headline| headline.account.as_ref().map(|account| account.rows.clone()));
     let rows = Memo::new(move |_| visit.get().map(|visit| visit.rows).or_else(told).unwrap_or_default());
-    let current = Memo::new(move |_| {
-        visit.with(|visit| Some(visit.as_ref()?.index)).unwrap_or(rows.with(Vec::len).saturating_sub(1))
-    });
+    let visited = Memo::new(move |_| visit.with(|visit| Some(visit.as_ref()?.index)));
+    let latest = move || {
+        rows.with(|rows| rows.iter().rposition(|row| row.mark.is_some() && (row.is_alarming || !row.text.is_empty())))
+    };
+    let current = Memo::new(move |_| visited.get().or_else(latest).unwrap_or(0));
     let on_seek = Callback::new(move |(index, mark): (usize, Mark)| {
         let rows = rows.get_untracked();
         session.change(|run| run.go_to_event(mark.event));
         visit.set(Some(Visit { rows, index, event_count: session.with_sim(|sim| sim.event_count()) }));
-        is_expanded.set(false);
     });
-    // The rows cover the stage while they are expanded, so they make way for the next fault.
-    Effect::new(move |_| session.undoable_action().with(|_| is_expanded.set(false)));
     let row = move |index| view! { <FailoverRow rows index current on_seek/> };
     let toggle_label = move || if is_expanded.get() { t!("failover-show-less") } else { t!("failover-show-all") };
     view! {
         <Show when=move || rows.with(|rows| !rows.is_empty())>
-            <div class="failover" class:expanded=is_expanded>
+            <div class="failover" class:expanded=is_expanded class:visiting=move || visited.get().is_some()>
                 <ol aria-label=t!("failover-rows")>{(0..MAX_ROWS).map(row).collect_view()}</ol>
                 <PhaseBar session/>
                 <button

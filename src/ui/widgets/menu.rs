@@ -131,7 +131,10 @@ pub fn ButtonMenu(
     move || {
         let button = is_open.get().then(|| dom::query(&format!("[data-menu={}]", menu.id())))??;
         let bounds = button.get_bounding_client_rect();
-        let anchor = Anchor::Below(Rect::new(bounds.left(), bounds.top(), bounds.width(), bounds.height()));
+        let area = Rect::new(bounds.left(), bounds.top(), bounds.width(), bounds.height());
+        // The story below the button shows what the sliders change.
+        let anchor =
+            if menu == Menu::Timeout { Anchor::Beside { area, prefers_left: false } } else { Anchor::Below(area) };
         let children = children.clone();
         Some(untrack(
             || view! { <Popup anchor opener=Some(button) label=label.into() class on_close>{children()}</Popup> },

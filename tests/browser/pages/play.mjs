@@ -38,11 +38,11 @@ export class PlayPage {
     this.explanation = root.locator(".headline-why");
     this.warningBadge = root.locator(".warning-badge");
     this.whyButton = button(this.headline, "Details");
-this.failoverRows = root.getByRole("list", { name: "The failover, step by step" }).getByRole("listitem");
-this.allRowsButton = button(this.headline, "All steps");
-this.phases = root.getByRole("list", { name: "Where the time went" }).getByRole("listitem");
-this.timeoutButton = button(this.story.locator(".pickers"), "Timeout");
-this.timeoutSlider = root.getByRole("slider", { name: "Failure detection timeout" });
+    this.failoverRows = root.getByRole("list", { name: "The failover, step by step" }).getByRole("listitem");
+    this.allRowsButton = button(this.headline, "All steps");
+    this.phases = root.getByRole("list", { name: "Where the time went" }).getByRole("listitem");
+    this.timeoutButton = button(this.story.locator(".pickers"), "Timeout");
+    this.timeoutSlider = root.getByRole("slider", { name: "Failure detection timeout" });
     this.hint = root.locator(".hint-card");
     this.hideHintButton = button(this.hint, "Hide the hints");
     this.continueButton = button(this.hint, "Continue");
@@ -137,7 +137,7 @@ this.timeoutSlider = root.getByRole("slider", { name: "Failure detection timeout
     this.whyQuestion = this.whyPanel.getByRole("heading", { level: 2 });
     this.whySummary = this.whyPanel.locator(".why-summary");
     this.whyEventToggles = this.whyPanel.locator("summary:visible");
-this.whyChain = this.whyPanel.getByRole("list");
+    this.whyChain = this.whyPanel.getByRole("list");
     this.whySteps = this.whyPanel.locator("button.why-step");
     this.whyStepTimes = this.whySteps.locator(".ev-at");
     this.whyRules = this.whyPanel.locator(".why-rule");
@@ -217,7 +217,8 @@ this.whyChain = this.whyPanel.getByRole("list");
 
   expectPaused = () => expect(this.playButton).toHaveAccessibleName("Play");
   expectPlaying = () => expect(this.playButton).toHaveAccessibleName("Pause");
-  expectLeader = () => expect(this.title).toHaveText(/^N\d+ (is the leader|took over|leads again|became the first leader)/);
+  expectLeader = () =>
+    expect(this.title).toHaveText(/^N\d+ (is the leader|took over|leads again|became the first leader)/);
   /** Checks the most recent action, as the Undo item in More describes it. */
   expectLastAction = (pattern) => expect(this.actionBar).toHaveAttribute("data-last-action", pattern);
   expectNoActions = () => this.expectLastAction("");

@@ -94,7 +94,7 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
         .as_ref()
         .and_then(|win| scene.index.lanes.within(scene.sim.topology().slot(win.node), win.mark.at, win.mark.at).last());
     let (color, opacity) = match phase.kind {
-        PhaseKind::Election | PhaseKind::Synchronization => {
+        PhaseKind::Election | PhaseKind::Unanswered | PhaseKind::Synchronization => {
             (Color::for_term(winner.and_then(|span| span.term.or(span.tenure)).map(|term| term.number)), 30)
         }
         PhaseKind::FailedAttempt | PhaseKind::Blocked => (Color::Muted, 40),

@@ -44,6 +44,7 @@ fn assert_consistent(sim: &dyn Simulation, words: &Words, context: &str) {
         _ => {}
     }
     assert!(head.severity != Severity::Corruption || sim.store().stats.corrupted > 0, "{context}");
+    let network = sim.network();
     let tally_of = |node: &NodeModel| {
         let process = node.process.filter(|_| node.status != Status::Down)?;
         let inspection = sim.inspect(process);

@@ -1,7 +1,7 @@
 //! The row that says what a failover cost. The gravest fact is its title.
 
 use super::{Row, RowKind, Teller};
-use crate::formatting::{format_bytes, format_duration, printed_span};
+use crate::formatting::{format_bytes, format_duration, format_node_set, printed_span};
 use crate::region_loss::describe_write_latency;
 use crate::step_down::describe_cause;
 use crate::store_damage::{describe_damage, describe_rejection};
@@ -16,7 +16,9 @@ impl Teller<'_> {
             facts.push(t!("failover-cost-corrupted").into());
             facts.extend(cost.corruption.iter().flat_map(|write| describe_damage(self.sim, write)));
         }
-        let is_split = cost.lingering.is_some_and(|old| old.until.is_none()) && self.sim.facts().has_split_brain();
+        let has_rival = cost.lingering.is_some_and(|old| old.until.is_none())
+            || self.failover.other_winners.iter().any(|other| self.sim.node(other.node).is_leader());
+        let is_split = has_rival && self.sim.facts().has_split_brain();
         let is_alarming = !facts.is_empty() || is_split;
         let mark = self.failover.ended.or(is_alarming.then_some(self.failover.began))?;
         if let Some(write) = cost.rejection.filter(|_| !is_alarming) {
@@ -26,9 +28,14 @@ impl Teller<'_> {
         if is_split {
             facts.push(t!("failover-cost-split-brain").into());
         }
+        let after_title = facts.len().max(1);
         facts.extend(self.describe_outage(&cost));
         if facts.is_empty() {
             facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
+        }
+        if let Some(other) = self.failover.other_winners.first() {
+            let nodes = format_node_set(self.failover.other_winners.iter().map(|other| other.node).collect());
+            facts.insert(after_title, self.because_of(&other.faults, &t!("failover-cost-other-winners", nodes)));
         }
         facts.extend(cost.overwritten.map(|entries| match entries.first {
             Some(first) => t!(
@@ -45,7 +52,11 @@ impl Teller<'_> {
             facts.extend(describe_write_latency(self.sim));
         }
         if let Some(promotion) = cost.promotion.filter(|promotion| !promotion.loses_writes()) {
-            facts.push(t!("failover-cost-nothing-lost", synchronous = promotion.winner.is_synchronous));
+            facts.push(t!(
+                "failover-cost-nothing-lost",
+                node = promotion.winner.node,
+                synchronous = promotion.winner.is_synchronous
+            ));
         }
         let title = facts.remove(0).trim_end_matches('.').to_owned();
         Some(Row { is_alarming, ..Row::new(RowKind::Cost, Some(mark), title, facts) })
@@ -80,7 +91,9 @@ impl Teller<'_> {
         let outage = phases.iter().filter(|phase| phase.kind != PhaseKind::StillLeading);
         // Round as the phases do, so that the printed figures add up.
         let time = format_duration(outage.map(|phase| printed_span(phase.from, phase.until)).sum());
-        if cost.outage > 0 {
+        if phases.first().is_some_and(|phase| phase.kind == PhaseKind::StillLeading) {
+            Some(t!("failover-cost-late-outage", time))
+        } else if cost.outage > 0 {
             Some(t!("failover-cost-outage", time, has_quorums = self.sim.has_node_quorums()))
         } else {
             cost.could_not_commit.then(|| t!("failover-cost-outage", time = self.time_until(ended), has_quorums = true))

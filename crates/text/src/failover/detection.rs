@@ -12,7 +12,7 @@ impl Teller<'_> {
         let Some(detection) = self.failover.detection else { return self.awaited_detection() };
         let node = self.name(detection.process);
         let title = match detection.means {
-            Means::Ordered | Means::Started | Means::Rebalance => t!("failover-acted", node),
+            Means::Ordered | Means::AlreadyElecting | Means::Started | Means::Rebalance => t!("failover-acted", node),
             _ if detection.mark.at <= self.failover.began.at => t!("failover-reacted", node),
             _ if self.failover.previous.is_none() => {
                 t!("failover-went-first", node, time = self.time_until(detection.mark))
@@ -39,6 +39,7 @@ impl Teller<'_> {
             Means::Rival(rival) => t!("failover-means-yielded", rival),
             Means::LowerRival(rival) => t!("failover-means-challenged", rival),
             Means::Started => t!("failover-means-started").into(),
+            Means::AlreadyElecting => t!("failover-means-electing").into(),
             Means::Ordered => t!("failover-means-ordered").into(),
             Means::SteppedDown(cause) => {
                 t!("failover-means-stepped-down", reason = describe_cause(self.words, self.sim, cause))

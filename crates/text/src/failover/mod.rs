@@ -117,7 +117,7 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
 }
 
 /// The catalogs' selector for what keeps track of the leader.
-fn service_kind(sim: &dyn Simulation) -> &'static str {
+pub(crate) fn service_kind(sim: &dyn Simulation) -> &'static str {
     match sim.service_record() {
         None => "none",
         Some(CoordinationState::Lease { .. }) if sim.replication().is_some() => "database",

@@ -33,6 +33,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
         PhaseKind::Detection => t!("failover-phase-timeout"),
         PhaseKind::Blocked => t!("failover-phase-blocked"),
         PhaseKind::FailedAttempt => t!("failover-phase-failed"),
+        PhaseKind::Unanswered => t!("failover-phase-unanswered"),
         PhaseKind::Retry => t!("failover-phase-retry"),
         PhaseKind::Election if sim.has_service() => t!("failover-phase-takeover"),
         PhaseKind::Election => t!("failover-phase-election"),

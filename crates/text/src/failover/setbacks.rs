@@ -69,6 +69,7 @@ impl Teller<'_> {
                 return t!("failover-defeat-lost", by, what, node, needed, unit);
             }
             Defeat::Unavailable => t!("failover-defeat-unavailable", node, service = self.service),
+            Defeat::NoQuorum(reached) => t!("failover-defeat-no-quorum", node, reached, needed),
             Defeat::OldSession => return t!("failover-defeat-old-session", node),
             Defeat::StaleLog { voters, by_term } => {
                 t!("failover-defeat-stale-log", node, voters = format_node_set(voters), by_term)
@@ -96,7 +97,7 @@ impl Teller<'_> {
     }
 
     /// A sentence that gives `clause` as the result of the faults, if there are any.
-    fn because_of(&self, faults: &Faults, clause: &str) -> String {
+    pub(super) fn because_of(&self, faults: &Faults, clause: &str) -> String {
         match self.name_later_faults(faults) {
             Some(faults) => t!("failover-result-of", faults, clause),
             None => sentence_case(clause) + ".",

@@ -1,11 +1,12 @@
 //! The row that says who won and why, or how far the election has come.
 
 use super::{Row, RowKind, Teller};
-use crate::formatting::{format_bytes, format_node_set, format_zxid};
+use crate::formatting::{format_bytes, format_list, format_node_set, format_zxid};
 use crate::inspector::joint_tally;
 use crate::lookup::sentence_case;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Appointment, Choice, Head, Win};
+use conclave_engine::sim::NodeSet;
+use conclave_engine::sim::facts::failovers::{Absence, Choice, Head, Win};
 
 impl Teller<'_> {
     pub(super) fn win(&self) -> Option<Row> {
@@ -28,6 +29,7 @@ impl Teller<'_> {
             },
             Choice::Votes { voters, total, head } => {
                 let head = match head {
+                    Head::Only => t!("failover-head-only").into(),
                     Head::First => t!("failover-head-first").into(),
                     Head::Next => t!("failover-head-next").into(),
                     Head::Ordered => t!("failover-head-ordered").into(),
@@ -48,7 +50,10 @@ impl Teller<'_> {
                     other = format_zxid(&runner_up)
                 )
             }
-            Choice::Rank { runner_up, .. } => t!("failover-choice-server-id", rival = runner_up.server),
+            Choice::Rank { .. } => t!("failover-choice-server-id").into(),
+            Choice::HighestId(higher) if !higher.is_empty() && !self.failover.is_reunion() => {
+                self.words.name("failover", "highest_id")
+            }
             Choice::HighestId(higher) => t!("failover-choice-highest-id", higher = higher.len()),
             Choice::Discovered => t!("failover-choice-discovered").into(),
             Choice::Standby => t!("failover-choice-standby").into(),
@@ -61,25 +66,30 @@ impl Teller<'_> {
             Choice::OnlyReplica => t!("failover-choice-only-replica").into(),
             Choice::MostWal(rival, lead) => t!("failover-choice-most-wal", rival, lead = format_bytes(lead)),
             Choice::Priority(rival) => t!("failover-choice-priority", rival),
-            Choice::FirstOfEquals(rival) => t!("failover-choice-first-of-equals", rival),
+            Choice::FirstOfEquals => t!("failover-choice-first-of-equals").into(),
             Choice::Unstated => t!("failover-choice-unstated").into(),
         }
     }
 
-    /// Why the nodes that would have ranked higher didn't win. Empty if there are none.
+    /// Why the nodes that might have won instead didn't. Empty if there are none.
     fn describe_others(&self, win: &Win) -> String {
-        match win.choice {
-            Choice::HighestId(higher) if !higher.is_empty() && !self.failover.is_reunion() => {
-                self.words.sentence("failover", "higher_ids", |_| Some(format_node_set(higher)))
-            }
-            Choice::Appointed(Appointment::InSync, skipped) if !skipped.is_empty() => {
-                t!("failover-left-isr", nodes = format_node_set(skipped), count = skipped.len())
-            }
-            _ => match self.sim.facts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over()) {
-                Some((node, reason)) => t!("failover-passed-over", node, reason),
-                None => String::new(),
-            },
+        if let Some((node, reason)) =
+            self.sim.facts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over())
+        {
+            return t!("failover-passed-over", node, reason);
         }
+        let states = [
+            (Absence::Down, "down"),
+            (Absence::Paused, "paused"),
+            (Absence::CutOff, "cut_off"),
+            (Absence::OutOfSync, "out_of_sync"),
+        ];
+        let describe = |(absence, state)| {
+            let nodes: NodeSet = win.absent.iter().filter(|it| it.1 == absence).map(|it| it.0).collect();
+            (!nodes.is_empty()).then(|| t!("failover-absence", nodes = format_node_set(nodes), state))
+        };
+        let groups: Vec<String> = states.into_iter().filter_map(describe).collect();
+        if groups.is_empty() { String::new() } else { t!("failover-absent", nodes = format_list(&groups)) }
     }
 
     fn progress(&self) -> Option<Row> {
@@ -91,7 +101,8 @@ impl Teller<'_> {
             Some(attempt) if self.sim.has_service() => {
                 let node = self.sim.node(attempt.node);
                 let is_available = node.is_up() && node.reaches_service();
-                sentence_case(&t!("failover-progress-turn", node = attempt.node, is_available))
+                let text = sentence_case(&t!("failover-progress-turn", service = self.service_name(), is_available));
+                return Some(Row::new(RowKind::Win, None, t!("failover-next", node = attempt.node), vec![text]));
             }
             Some(attempt) => match joint_tally(&self.sim.inspect(attempt.node)) {
                 Some(counts) => t!("headline-joint-vote-count", node = attempt.node, counts),

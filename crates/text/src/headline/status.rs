@@ -1,5 +1,6 @@
 //! The title that says who leads or what the nodes are doing. Like the picture, it goes by each node's standing.
 
+use crate::failover::service_kind;
 use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::Words;
 use crate::t;
@@ -39,7 +40,12 @@ pub fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Str
         Standing::SuspendedLeader => t!("headline-suspended", node),
         Standing::PausedLeader => t!("headline-paused", node, database),
         Standing::LeaderWithoutQuorum => t!("headline-cannot-commit", node, database),
-        Standing::LeaderWithoutService => t!("headline-without-service", node, database),
+        Standing::LeaderWithoutService => t!(
+            "headline-without-service",
+            node,
+            database,
+            service = t!("failover-service-object", service = service_kind(sim))
+        ),
         _ if replication.is_some_and(|state| state.awaited_standby.is_some()) => {
             t!("headline-cannot-commit", node, database)
         }

@@ -124,7 +124,7 @@ pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) ->
             _ if sim.facts().latest_failover().is_some_and(|it| sim.facts().cost(it).loses_writes()) => {
                 t!("why-question-lost-writes").into()
             }
-            _ if sim.facts().has_rival_claims() => t!("why-question-multiple-leaders").into(),
+            _ if sim.facts().has_split_brain() => t!("why-question-multiple-leaders").into(),
             Some(node) => t!("why-question-leader", node),
             None => t!("why-question-no-leader", has_claim = sim.leader().is_some()),
         },

@@ -51,7 +51,7 @@ fn election_headline_shows_the_vote_count() {
     }
     let actual = raft_headline(sim.as_ref());
     assert!(actual.title.ends_with(" is asking for votes"), "{}", actual.title);
-    assert!(actual.details.contains("has 1 of the 3 votes needed."), "{}", actual.details);
+    assert!(actual.details.contains("has 1 of the 3 votes needed to lead in term 1."), "{}", actual.details);
 }
 
 #[test]

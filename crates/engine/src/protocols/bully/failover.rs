@@ -1,12 +1,13 @@
 //! How Bully and its variants choose a coordinator, for the account of a failover.
 
 use super::settings::BullySettings;
+use crate::sim::facts::Step;
 use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, Signal};
 use crate::sim::{ProcessId, Simulation, Value, field_by_id};
 
 pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
     let mut rules = FailoverRules {
-        signal: |sim, step| step.is_timer(sim, "coordinator").then_some(Signal::Restarted),
+        signal,
         choice: |sim, _, node| Some(Choice::by_id(sim, node)),
         obstacle,
         ..FailoverRules::without_votes(settings.silence_timeout, &["silence"])
@@ -17,6 +18,14 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
         rules.choice = |_, _, _| Some(Choice::Discovered);
     }
     rules
+}
+
+fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
+    if step.is_timer(sim, "answer") {
+        Some(Signal::Unanswered)
+    } else {
+        step.is_timer(sim, "coordinator").then_some(Signal::Restarted)
+    }
 }
 
 fn obstacle(sim: &dyn Simulation, _: &Failover) -> Option<Obstacle> {

@@ -19,6 +19,9 @@ fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
     if step.notes.iter().any(|note| matches!(note, Note::LeaseExpired { .. })) {
         return Some(Signal::Detected(Means::Expired(duration)));
     }
+    if step.is_timer(sim, "status") && !sim.node(step.process?).is_leader() {
+        return Some(Signal::Unanswered);
+    }
     // A candidate answers a record only if it finds that it may compete for the lease.
     let message = step.delivery?.message;
     let node = message.to;
@@ -59,7 +62,7 @@ fn compare_replicas(promotion: &Promotion) -> Choice {
         None => Choice::OnlyReplica,
         Some(rival) if rival.lag > winner.lag => Choice::MostWal(rival.node, rival.lag - winner.lag),
         Some(rival) if rival.priority < winner.priority => Choice::Priority(rival.node),
-        Some(rival) => Choice::FirstOfEquals(rival.node),
+        Some(_) => Choice::FirstOfEquals,
     }
 }
 

@@ -199,3 +199,38 @@ fn a_winner_that_a_rival_unseats_at_once_is_a_failed_attempt() {
         ],
     );
 }
+
+#[test]
+fn candidates_without_a_quorum_notice_and_fail() {
+    let player = play("paxos", "at: 1s, crash: 2; at: 1s, cut: {from: 1, to: 3}; at: 2s, pause: leader", 30);
+    assert_tells(
+        &player,
+        &["N1 noticed", "crashed N2 and cut the link between N1 and N3", "only 2 of the 3", "N5 won", "Only it could"],
+    );
+}
+
+#[test]
+fn two_winners_of_one_election_share_its_account() {
+    let mut player = play("bully", "at: 1s, cut: {from: 3, to: 4}; at: 2s, crash: 5", 2);
+    step_until(&mut player, |sim| sim.facts().has_rival_claims());
+    assert_tells(
+        &player,
+        &[
+            "crashed leader N5",
+            " noticed after 3",
+            "More than one leader can write. The scenario cut the link between N3 and N4",
+        ],
+    );
+}
+
+#[test]
+fn a_missing_node_is_mentioned_only_if_it_might_have_won() {
+    for cluster in ["zab", "bully", "ring"] {
+        assert_tells(
+            &play(cluster, "at: 3s, crash: 4; at: 6s, crash: 5", 12),
+            &["crashed leader N5.", "N3 won", "N4 (down) couldn't compete."],
+        );
+        let player = play(cluster, "at: 3s, crash: 1; at: 6s, crash: 5", 12);
+        assert_eq!(player.sim().facts().latest_failover().unwrap().win.as_ref().unwrap().absent, []);
+    }
+}

@@ -72,7 +72,7 @@ fn without_the_named_faults_the_old_leader_keeps_leading() {
     let mut wrong = Vec::new();
     for cluster in CLUSTERS {
         let mut checked = 0;
-        for seed in 1..=sweep::size(8, 75) {
+        for seed in 1..=sweep::size(8, 100) {
             let player = random_run(cluster, seed);
             for failover in &player.sim().facts().failovers()[1..] {
                 let until = failover.period().until.unwrap_or(player.now());

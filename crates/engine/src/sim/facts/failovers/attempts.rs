@@ -2,7 +2,7 @@
 
 use super::fault_log::FaultLog;
 use super::injected_faults::Faults;
-use super::obstacle::can_compete;
+use super::obstacle::{can_compete, takes_part};
 use super::{Choice, Failover, Head, Mark};
 use crate::sim::facts::step::has_purpose;
 use crate::sim::facts::{Candidacies, Candidacy, Motive, Step};
@@ -35,8 +35,10 @@ pub struct Attempt {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Defeat {
-    /// It crashed, paused or was cut off.
+    /// It crashed, paused or was cut off from the service.
     Unavailable,
+    /// It was connected to only this many voters, counting itself.
+    NoQuorum(usize),
     /// Its turn came for a session from before its restart.
     OldSession,
     /// These voters' votes were lost.
@@ -71,6 +73,7 @@ impl Defeat {
     pub fn id(self) -> &'static str {
         match self {
             Defeat::Unavailable => "unavailable",
+            Defeat::NoQuorum(_) => "no_quorum",
             Defeat::OldSession => "old_session",
             Defeat::LostVotes(_) => "lost_votes",
             Defeat::LostMessages(_) => "lost_messages",
@@ -148,7 +151,7 @@ impl Failover {
                 attempt.defeat.take_if(|(_, defeat)| {
                     *defeat != Defeat::Unseated && candidacies.latest_of(attempt.node) == Some(candidacy)
                 });
-            } else if attempt.defeat.is_none() && !can_still_win(sim, candidacy) {
+            } else if attempt.defeat.is_none() && is_over(sim, candidacy) {
                 let (defeat, faults) = find_defeat(sim, log, candidacy);
                 attempt.defeat = Some((Mark::now(sim), defeat));
                 attempt.faults = faults;
@@ -164,7 +167,7 @@ impl Failover {
         if let Some(attempt) = self.attempts.iter_mut().rfind(is_pre_vote).filter(|_| step.delivery.is_some()) {
             attempt.candidacy = candidacy.step;
             attempt.asks_for = candidacy.asks_for;
-        } else if candidacy.asks_for.is_some() && can_compete(sim, node) {
+        } else if candidacy.asks_for.is_some() && takes_part(sim, node) {
             self.add_attempt(Attempt {
                 asks_for: candidacy.asks_for,
                 needed: sim.members_of(node).quorum(),
@@ -211,6 +214,9 @@ impl Failover {
         let began = own.map_or(candidacy.from, |attempt| attempt.began.at);
         let rival = self.defeats().rfind(|(other, mark, _)| other.node != node && mark.at > began);
         let head = match rival {
+            _ if electorate.len() > 1 && electorate.nodes().all(|other| other == node || !can_compete(sim, other)) => {
+                Head::Only
+            }
             Some((rival, ..)) if rival.term == candidacy.term => Head::Faster,
             Some((_, _, Defeat::Preempted | Defeat::Unseated)) => Head::Higher,
             _ if own.is_some_and(|attempt| attempt.is_ordered) => Head::Ordered,
@@ -288,13 +294,21 @@ pub(super) fn can_still_win(sim: &dyn Simulation, candidacy: &Candidacy) -> bool
         && (is_writing(sim, node) || sim.is_quorum(node, possible_votes(sim, candidacy)))
 }
 
+/// A candidate without a quorum was never going to win, so its attempt lasts until the last answer.
+fn is_over(sim: &dyn Simulation, candidacy: &Candidacy) -> bool {
+    let node = sim.node(candidacy.node);
+    let is_hopeless = candidacy.is_open && node.is_up() && !node.reaches_quorum();
+    !can_still_win(sim, candidacy) && (!is_hopeless || possible_votes(sim, candidacy) == candidacy.votes)
+}
+
 fn find_defeat(sim: &dyn Simulation, log: &FaultLog, candidacy: &Candidacy) -> (Defeat, Faults) {
     let node = candidacy.node;
     if !sim.node(node).is_up() {
         return (Defeat::Unavailable, Faults::of(log.current.as_ref()));
     }
     if !can_compete(sim, node) {
-        return (Defeat::Unavailable, Faults::of(log.separating(sim, node, &|_| true).all().last()));
+        let reached = (sim.node(node).connected_nodes() & sim.members_of(node).voters).len();
+        return (Defeat::NoQuorum(reached), log.separating(sim, node, &|_| true));
     }
     let possible = possible_votes(sim, candidacy);
     let (lost, faults) = log.losses(sim, &|flight| voter_of(sim, candidacy, flight).is_some());

@@ -146,18 +146,25 @@ impl Cause {
             _ => log.breaking(sim, &|from, to| from == leader && to == leader, sim.now()),
         };
         faults.add(log.current.as_ref());
-        // A follower that was already counting down would have challenged the leader anyway.
-        let is_unaware = |from, to| {
-            from == leader
-                && sim.has_node_quorums()
-                && sim.node(to).is_up()
-                && sim.node(to).known_leader() == Some(leader)
-        };
-        for fault in log.breaking(sim, &is_unaware, sim.now()).all().iter().filter(|fault| fault.cuts_one_link()) {
-            faults.add(Some(fault));
-        }
+        faults.merge(&already_silencing(sim, log, leader));
         Cause { problem, faults }
     }
+}
+
+/// The earlier faults that had already started a countdown against `leader`, at a follower or at the service.
+fn already_silencing(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId) -> Faults {
+    let expiries = sim.topology().servers().filter_map(|server| sim.inspect(server).leader_expiry);
+    if let Some((heard_at, _)) = expiries.max() {
+        // A leader renews about three times per timeout.
+        let renewal = sim.failover_rules().timeout / 3;
+        let mut faults = log.separating(sim, leader, &|peer| !peer.is_node());
+        faults.0.retain(|fault| heard_at <= fault.mark.at && fault.mark.at + renewal < sim.now());
+        return faults;
+    }
+    let follows = |node| sim.node(node).is_up() && sim.node(node).known_leader() == Some(leader);
+    let mut faults = log.breaking(sim, &|from, to| sim.has_node_quorums() && from == leader && follows(to), sim.now());
+    faults.0.retain(|fault| fault.cuts_one_link());
+    faults
 }
 
 /// The latest faults that together leave `leader` without a quorum.

@@ -1,7 +1,8 @@
 //! Who won a failover, and which comparison decided it.
 
+use super::obstacle::can_compete;
 use super::{Faults, Mark};
-use crate::sim::{NodeSet, ProcessId, ServerRank, Simulation, Term};
+use crate::sim::{NodeSet, ProcessId, ServerRank, Simulation, Status, Term};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Win {
@@ -9,6 +10,58 @@ pub struct Win {
     pub node: ProcessId,
     pub term: Option<Term>,
     pub choice: Choice,
+    /// The nodes that might have won instead, apart from the old leader and those cut off along with it.
+    pub absent: Vec<(ProcessId, Absence)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Absence {
+    Down,
+    Paused,
+    CutOff,
+    /// It runs, but had left the in-sync replicas.
+    OutOfSync,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct OtherWinner {
+    pub node: ProcessId,
+    /// The faults that kept it from hearing of the first winner.
+    pub faults: Faults,
+}
+
+impl Win {
+    pub(super) fn new(sim: &dyn Simulation, node: ProcessId, choice: Choice, previous: Option<ProcessId>) -> Win {
+        let all = sim.members().voters;
+        let rivals = match choice {
+            Choice::HighestId(rivals) | Choice::Appointed(Appointment::InSync, rivals) => rivals,
+            Choice::Rank { .. } => all - NodeSet::up_to(node.number()),
+            Choice::Votes { head: Head::Ordered | Head::Only, .. }
+            | Choice::Appointed(..)
+            | Choice::Recovered(_)
+            | Choice::KeptSession
+            | Choice::SynchronousStandby => NodeSet::default(),
+            _ => all,
+        };
+        let is_cut_off = |other| {
+            !can_compete(sim, other) || matches!(choice, Choice::HighestId(_)) && !sim.network().is_linked(node, other)
+        };
+        let is_with_old_leader = |other| {
+            previous.is_some_and(|old| {
+                other == old || is_cut_off(old) && is_cut_off(other) && sim.node(old).connected_nodes().contains(other)
+            })
+        };
+        let absence = |other| match sim.node(other).status() {
+            Status::Down => Some(Absence::Down),
+            Status::Paused => Some(Absence::Paused),
+            Status::Up if is_cut_off(other) => Some(Absence::CutOff),
+            Status::Up => matches!(choice, Choice::Appointed(..)).then_some(Absence::OutOfSync),
+        };
+        // At time 0, the later nodes have yet to start.
+        let others = rivals.nodes().filter(|&other| sim.now() > 0 && other != node && !is_with_old_leader(other));
+        let absent = others.filter_map(|other| Some((other, absence(other)?))).collect();
+        Win { mark: Mark::now(sim), node, term: sim.node(node).term(), choice, absent }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,7 +103,7 @@ pub enum Choice {
     /// It had as much WAL as the best rival, and a higher priority.
     Priority(ProcessId),
     /// It tied with the best rival, and acquired the key first.
-    FirstOfEquals(ProcessId),
+    FirstOfEquals,
     /// The algorithm gave no reason, or a disabled rule may have decided.
     Unstated,
 }
@@ -58,6 +111,8 @@ pub enum Choice {
 /// What gave a candidate its head start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Head {
+    /// No other node could reach a quorum.
+    Only,
     /// No other node asked before it.
     First,
     /// It was the first to ask after an election had failed or become possible.
@@ -107,7 +162,7 @@ impl Choice {
             Choice::OnlyReplica => "only_replica",
             Choice::MostWal(..) => "most_wal",
             Choice::Priority(_) => "priority",
-            Choice::FirstOfEquals(_) => "first_of_equals",
+            Choice::FirstOfEquals => "first_of_equals",
             Choice::Unstated => "unstated",
         }
     }

@@ -28,6 +28,8 @@ pub enum Means {
     LowerRival(ProcessId),
     /// It looks for a leader whenever it starts.
     Started,
+    /// It was still in an earlier election.
+    AlreadyElecting,
     /// An operator or the old leader told it to act.
     Ordered,
     /// The leader itself gave up.
@@ -64,6 +66,7 @@ impl Means {
             Means::Message(_) => "message",
             Means::Rival(_) => "rival",
             Means::LowerRival(_) => "lower_rival",
+            Means::AlreadyElecting => "already_electing",
             Means::Started => "started",
             Means::Ordered => "ordered",
             Means::SteppedDown(_) => "stepped_down",

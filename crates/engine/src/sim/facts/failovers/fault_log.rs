@@ -133,14 +133,15 @@ impl FaultLog {
         faults
     }
 
-    /// The cut links between neighbors on a ring, each of which keeps heartbeats from going around. Empty elsewhere.
-    pub(super) fn breaking_ring(&self, sim: &dyn Simulation) -> Faults {
-        let ring: Vec<ProcessId> = sim.nodes_where(Node::is_up).nodes().collect();
-        let is_ring = ring.first().is_some_and(|&node| sim.inspect(node).ring.is_some());
+    /// The cut links between neighbors on a ring that have kept `leader`'s latest heartbeats from going around.
+    pub(super) fn breaking_ring(&self, sim: &dyn Simulation, leader: ProcessId) -> Faults {
+        let ring: Vec<ProcessId> = (sim.nodes_where(Node::is_up) | leader.into()).nodes().collect();
+        let is_ring = ring.iter().any(|&node| sim.inspect(node).ring.is_some());
+        let since = sim.now().saturating_sub(sim.failover_rules().timeout);
         let follows = |from, to| {
             ring.iter().position(|&node| node == from).is_some_and(|index| ring[(index + 1) % ring.len()] == to)
         };
-        let mut faults = self.breaking(sim, &|from, to| is_ring && (follows(from, to) || follows(to, from)), sim.now());
+        let mut faults = self.breaking(sim, &|from, to| is_ring && (follows(from, to) || follows(to, from)), since);
         faults.0.retain(|fault| fault.cuts_one_link());
         faults
     }

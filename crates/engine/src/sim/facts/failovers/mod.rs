@@ -17,7 +17,7 @@ mod tracker;
 
 pub use attempts::{Attempt, Defeat};
 pub use cause::{Cause, Problem, Silence};
-pub use choice::{Appointment, Choice, Head, Win};
+pub use choice::{Absence, Appointment, Choice, Head, OtherWinner, Win};
 pub(super) use cost::harmful_write;
 pub use cost::{Cost, Overwritten};
 pub use detection::{Detection, Means};
@@ -29,7 +29,7 @@ pub(crate) use rules::Signal;
 pub(in crate::sim) use tracker::FailoverTracker;
 
 use super::{Candidacy, Facts, Period};
-use crate::sim::{EventId, Micros, Node, ProcessId, Simulation};
+use crate::sim::{EventId, Micros, Node, ProcessId, Role, Simulation};
 use std::sync::Arc;
 
 /// The step in which something happened.
@@ -65,7 +65,11 @@ pub struct Failover {
     pub dropped_attempts: usize,
     /// When the winner was chosen, if it then had to bring its followers up to date before it could lead.
     pub chosen: Option<Mark>,
+    /// When a candidate gave up waiting for the nodes that didn't answer it.
+    pub unanswered: Option<Mark>,
     pub win: Option<Win>,
+    /// The other nodes that won the same election, in an algorithm without quorums.
+    pub other_winners: Vec<OtherWinner>,
     pub ended: Option<Mark>,
     damage: cost::Damage,
 }
@@ -81,7 +85,9 @@ impl Failover {
             attempts: Vec::new(),
             dropped_attempts: 0,
             chosen: None,
+            unanswered: None,
             win: None,
+            other_winners: Vec::new(),
             ended: None,
             damage: cost::Damage::new(sim, previous),
         }
@@ -191,7 +197,9 @@ impl<'a> Facts<'a> {
         let hears_leader = |node: Node| {
             node.known_leader().is_some_and(|it| sim.node(it).is_up() && sim.node(it).is_leader() && node.hears(it))
         };
-        let waiting = sim.nodes().filter(|&node| obstacle::can_compete(sim, node.id()) && !node.is_leader());
+        let waiting = sim.nodes().filter(|&node| obstacle::takes_part(sim, node.id()) && !node.is_leader());
+        // Without votes to count, a candidate's timer ends its election instead of starting one.
+        let waiting = waiting.filter(|node| sim.failover_rules().counts_votes || node.role() == Role::Follower);
         let deadlines = waiting.filter_map(|node| {
             Some((hears_leader(node), sim.inspect(node.id()).timer_progress?.due_at.max(sim.now()), node.id()))
         });

@@ -117,6 +117,13 @@ pub(super) fn can_compete(sim: &dyn Simulation, node: ProcessId) -> bool {
     }
 }
 
+/// Whether `node` can compete, or can at least disturb a node that can.
+pub(super) fn takes_part(sim: &dyn Simulation, node: ProcessId) -> bool {
+    let is_heard = || sim.nodes().any(|other| other.hears(node) && can_compete(sim, other.id()));
+    can_compete(sim, node)
+        || sim.has_node_quorums() && sim.node(node).is_up() && sim.members().may_vote(node) && is_heard()
+}
+
 impl Failover {
     pub(super) fn update_stall(&mut self, sim: &dyn Simulation, log: &FaultLog) {
         let Some(obstacle) = Obstacle::find(sim, self) else { return self.end_stall(sim, log) };

@@ -24,6 +24,8 @@ pub enum PhaseKind {
     Retry,
     /// The attempt that won or is in progress, until the cluster works again.
     Election,
+    /// The candidate waited for nodes that didn't answer.
+    Unanswered,
     /// The chosen node brought its followers up to date.
     Synchronization,
 }
@@ -38,6 +40,7 @@ impl PhaseKind {
             PhaseKind::FailedAttempt => "failed_attempt",
             PhaseKind::Retry => "retry",
             PhaseKind::Election => "election",
+            PhaseKind::Unanswered => "unanswered",
             PhaseKind::Synchronization => "synchronization",
         }
     }
@@ -112,6 +115,7 @@ impl Facts<'_> {
             failover.election_start()
         };
         if let Some(start) = start.or(failover.win.as_ref().map(|win| win.mark)).filter(|_| !failover.is_recovery()) {
+            add(PhaseKind::Unanswered, start.at, failover.unanswered.map_or(0, |mark| mark.at));
             add(PhaseKind::Election, start.at, end);
         }
         for attempt in &failover.attempts {

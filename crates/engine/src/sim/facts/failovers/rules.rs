@@ -58,4 +58,6 @@ pub(crate) enum Signal {
     Chose(ProcessId, Choice, Option<Means>),
     /// The process has given up on the shared election, and starts it again.
     Restarted,
+    /// The candidate has stopped waiting for the nodes that didn't answer it.
+    Unanswered,
 }

@@ -145,7 +145,7 @@ pub(super) fn find_cause(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId
         {
             (Problem::Outdated(node), log.repairing(sim, &|from, to| from == node && to == node, since))
         }
-        Means::Ordered | Means::Message(_) | Means::Vacant | Means::OwnLease => {
+        Means::Ordered | Means::AlreadyElecting | Means::Message(_) | Means::Vacant | Means::OwnLease => {
             let wipe = log.latest(&|it| {
                 matches!(it.fault, Fault::Wipe(_)) && it.at >= since && it.target.is_some_and(|it| !it.is_node())
             });
@@ -164,7 +164,8 @@ pub(super) fn find_cause(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId
                 |from, to| is_end(from) && is_end(to) && ((from, to) != (process, leader) || sim.uses_connections());
             let mut found = log.silence(sim, &direct, waited_since, 0);
             if found.0 == Silence::Late && sim.inspect(process).ring.is_some() {
-                found = log.silence(sim, &|_, _| true, waited_since, since);
+                // Heartbeats pass through every node, and a detour around a break outlasts its repair.
+                found = log.silence(sim, &|_, _| true, since.min(waited_since), since);
             }
             (Problem::Unheard(process, found.0), found.1)
         }

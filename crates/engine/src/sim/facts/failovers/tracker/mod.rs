@@ -41,6 +41,7 @@ struct News {
     winner: Option<ProcessId>,
     passes_turn: bool,
     restarts: bool,
+    is_unanswered: bool,
     /// Whether no failover was open before.
     begins: bool,
     is_outage: bool,
@@ -119,6 +120,7 @@ impl FailoverTracker {
             winner: sim.facts().last_elected().filter(|_| has_winner),
             passes_turn: false,
             restarts: false,
+            is_unanswered: false,
             begins: false,
             is_outage: is_outage && sim.has_node_quorums() && !self.has_silent_followers,
         };
@@ -140,6 +142,7 @@ impl FailoverTracker {
                 self.choice = Some((node, choice));
                 means = own;
             }
+            Some(Signal::Unanswered) => news.is_unanswered = true,
             Some(Signal::Restarted) => news.restarts = true,
             None => {}
         }

@@ -3,7 +3,7 @@
 use super::{FailoverTracker, News, has_no_ranking};
 use crate::sim::facts::failovers::injected_faults::Faults;
 use crate::sim::facts::failovers::suspicions::find_cause;
-use crate::sim::facts::failovers::{Cause, Detection, Failover, Means, Problem, Silence};
+use crate::sim::facts::failovers::{Cause, Detection, Failover, Means, OtherWinner, Problem, Silence};
 use crate::sim::facts::{Step, StepDownCause};
 use crate::sim::{NodeSet, ProcessId, Role, Simulation};
 use std::sync::Arc;
@@ -41,7 +41,7 @@ impl FailoverTracker {
             Some(problem) => Failover::new(sim, Some(leader), Cause::of(sim, &self.log, leader, problem)),
             None => self.depose_healthy(sim, step, news, leader),
         };
-        failover.cause.faults.merge(&self.log.breaking_ring(sim));
+        failover.cause.faults.merge(&self.log.breaking_ring(sim, leader));
         self.restarted = NodeSet::default();
         self.list.push(Arc::new(failover));
     }
@@ -62,6 +62,14 @@ impl FailoverTracker {
         let suspicion = step.process.and_then(|node| self.suspicions.held(node, sim.now()));
         let is_same_race =
             ended_at == Some(sim.now()) || suspicion.is_some_and(|it| Some(it.detection.mark) <= last.ended);
+        if let Some(node) = news.winner.filter(|&node| {
+            has_no_ranking(sim) && node != leader && is_aftermath && is_same_race && !last.is_recovery()
+        }) {
+            let faults = self.log.separating(sim, node, &|peer| peer == leader);
+            Arc::make_mut(last).other_winners.push(OtherWinner { node, faults });
+            self.incumbents.insert(0, (node, Problem::of(sim, node)));
+            return true;
+        }
         let continues = is_aftermath && (last.is_recovery() || news.is_outage && is_same_race)
             || has_no_ranking(sim) && is_straggler && last.is_reunion();
         if continues {

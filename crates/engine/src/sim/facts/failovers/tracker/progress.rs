@@ -2,7 +2,7 @@
 
 use super::{FailoverTracker, News, has_no_ranking};
 use crate::sim::facts::failovers::injected_faults::Faults;
-use crate::sim::facts::failovers::obstacle::can_compete;
+use crate::sim::facts::failovers::obstacle::{can_compete, takes_part};
 use crate::sim::facts::failovers::{Cause, Choice, Detection, Failover, Mark, Means, Problem, Win};
 use crate::sim::facts::{Candidacies, Step, StepDownCause};
 use crate::sim::{Node, NodeSet, ProcessId, Role, Simulation};
@@ -42,6 +42,9 @@ impl FailoverTracker {
             }
             self.restarted.insert(node);
         }
+        if news.is_unanswered {
+            failover.unanswered = Some(Mark::now(sim));
+        }
         if self.choice.is_some() && !sim.has_service() {
             failover.chosen.get_or_insert(Mark::now(sim));
         }
@@ -56,8 +59,14 @@ impl FailoverTracker {
         } else {
             chosen.or_else(|| (rules.choice)(sim, failover, node)).filter(|_| sim.disabled_rules() == 0)
         };
-        let term = sim.node(node).term();
-        failover.win = Some(Win { mark: Mark::now(sim), node, term, choice: choice.unwrap_or(Choice::Unstated) });
+        if news.winner.is_some() && !sim.has_service() {
+            failover.detection.get_or_insert(Detection {
+                mark: failover.began,
+                process: node,
+                means: Means::AlreadyElecting,
+            });
+        }
+        failover.win = Some(Win::new(sim, node, choice.unwrap_or(Choice::Unstated), failover.previous));
     }
 
     /// A second fault can strike the leader before the first one is noticed.
@@ -83,7 +92,7 @@ impl FailoverTracker {
                 failover.current_stall().is_some() && failover.previous == Some(detection.process)
             }
             (None, means) if failover.is_reunion() => !matches!(means, Means::Message(_)),
-            (None, _) => failover.current_stall().is_some() || can_compete(sim, detection.process),
+            (None, _) => failover.current_stall().is_some() || takes_part(sim, detection.process),
         };
         if !counts {
             return;
