@@ -460,3 +460,55 @@ name-watch = Watch-Anfrage
 name-watching = Watch-Antwort
 name-wires = Netzwerk
 name-work = Workload
+
+## Descriptions of actions
+
+action-by-user = Du hast { $action }.
+action-by-scenario = Das Szenario hat { $action }.
+action-unnamed = eine Aktion ausgeführt
+action-enabled-all-rules = alle Regeln wieder aktiviert
+action-disabled-rules =
+    { $count ->
+        [one] eine Regel deaktiviert
+       *[other] { $count } Regeln deaktiviert
+    }
+action-disabled-rules-named =
+    { $count ->
+        [one] eine Regel deaktiviert ({ $effects })
+       *[other] { $count } Regeln deaktiviert ({ $effects })
+    }
+action-target-leader = den Leader
+action-target-old-leader = den alten Leader
+action-target-candidate = den Kandidaten
+action-target-follower = einen Follower
+action-target-most-followed = den Knoten mit den meisten Followern
+action-target-best-successor = den besten Nachfolger
+action-target-others = alle anderen Knoten
+action-as-learner = {" "}als Learner
+action-forced = {" "}(erzwungen)
+action-on-node = {" "}auf { $node }
+action-link-defaults = Standardwerte
+action-link-latency = { $latency } Latenz pro Richtung
+action-link-loss = { $loss } Paketverlust
+action-link-latency-and-loss = { $latency } Latenz pro Richtung, { $loss } Paketverlust
+action-one-message = eine Nachricht von { $from } an { $to }
+action-any-messages =
+    { $every ->
+        [true] jede Nachricht
+       *[false] die nächste Nachricht
+    }
+action-named-messages =
+    { $every ->
+        [true] jede Nachricht vom Typ { $name }
+       *[false] die nächste Nachricht vom Typ { $name }
+    }
+action-messages-from = { $messages } von { $node }
+action-messages-to = { $messages } an { $node }
+action-clock-normal = normal schnell
+action-clock-drift =
+    { $fast ->
+        [true] { $percent } zu schnell
+       *[false] { $percent } zu langsam
+    }
+action-value-on = an
+action-value-off = aus

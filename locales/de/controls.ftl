@@ -84,7 +84,6 @@ playback-speed-auto-tooltip = „Auto“ bremst während einer Wahl ab und hält
 ## Settings
 
 settings-algorithm = Algorithmus
-settings-algorithm-picker = Algorithmus: { $algorithm }
 settings-cluster = Cluster
 settings-node-count = { $count } Knoten
 settings-region-count = { $count } Regionen
@@ -193,58 +192,6 @@ timeline-marker-corruption = Datenschaden
 timeline-marker-write-lost = Datenverlust
 timeline-marker-violation = Verletzung
 
-## Descriptions of actions
-
-action-by-user = Du hast { $action }.
-action-by-scenario = Das Szenario hat { $action }.
-action-unnamed = eine Aktion ausgeführt
-action-enabled-all-rules = alle Regeln wieder aktiviert
-action-disabled-rules =
-    { $count ->
-        [one] eine Regel deaktiviert
-       *[other] { $count } Regeln deaktiviert
-    }
-action-disabled-rules-named =
-    { $count ->
-        [one] eine Regel deaktiviert ({ $effects })
-       *[other] { $count } Regeln deaktiviert ({ $effects })
-    }
-action-target-leader = den Leader
-action-target-old-leader = den alten Leader
-action-target-candidate = den Kandidaten
-action-target-follower = einen Follower
-action-target-most-followed = den Knoten mit den meisten Followern
-action-target-best-successor = den besten Nachfolger
-action-target-others = alle anderen Knoten
-action-as-learner = {" "}als Learner
-action-forced = {" "}(erzwungen)
-action-on-node = {" "}auf { $node }
-action-link-defaults = Standardwerte
-action-link-latency = { $latency } Latenz pro Richtung
-action-link-loss = { $loss } Paketverlust
-action-link-latency-and-loss = { $latency } Latenz pro Richtung, { $loss } Paketverlust
-action-one-message = eine Nachricht von { $from } an { $to }
-action-any-messages =
-    { $every ->
-        [true] jede Nachricht
-       *[false] die nächste Nachricht
-    }
-action-named-messages =
-    { $every ->
-        [true] jede Nachricht vom Typ { $name }
-       *[false] die nächste Nachricht vom Typ { $name }
-    }
-action-messages-from = { $messages } von { $node }
-action-messages-to = { $messages } an { $node }
-action-clock-normal = normal schnell
-action-clock-drift =
-    { $fast ->
-        [true] { $percent } zu schnell
-       *[false] { $percent } zu langsam
-    }
-action-value-on = an
-action-value-off = aus
-
 ## The Timeout menu
 
 timeout-picker = Timeout
@@ -260,3 +207,4 @@ timeout-skipped =
         [one] Eine deiner Aktionen hat
        *[other] { $count } deiner Aktionen haben
     } in dieser Wiederholung kein Gegenstück. Gehe zurück, um den ursprünglichen Lauf zu sehen.
+timeout-before = Vor dieser Änderung: { $outcome }.

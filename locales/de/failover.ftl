@@ -114,8 +114,8 @@ failover-unnoticed = Noch unbemerkt
 failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hörte.
 failover-means-timeout =
     { $has_connection ->
-        [true] Die Verbindung blieb offen, aber still, bis sein Timeout ({ $timeout }) ablief.
-       *[false] Sein Timer lief ab, { $timeout } nach Ankunft des letzten Heartbeats.
+        [true] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
+       *[false] Sein Timer lief ab, weil kein Heartbeat ihn zurücksetzte.
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
@@ -145,7 +145,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = Er sah, dass der Eintrag noch ihn nannte.
 failover-means-rebalance = Er prüft regelmäßig, ob der bevorzugte Leader führt.
-failover-means-electing = Er war noch in einer früheren Wahl.
+failover-means-electing = Eine Wahl aus der Zeit vor dem Fehler lief noch.
 failover-awaits-heartbeat = Mit dem nächsten Heartbeat erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->
@@ -195,6 +195,7 @@ failover-defeat-unavailable =
     { $service ->
         [none] { $node } konnte seine Wahl nicht beenden
         [lock] auch die Lease von { $node } musste ablaufen
+        [partition] { $node } wurde{ $in_term } ernannt und fiel auch aus
         [database] auch der Key von { $node } musste ablaufen
        *[other] auch die Session des nächsten Knotens { $node } musste ablaufen
     }
@@ -275,6 +276,11 @@ failover-obstacle-no-joint-quorum =
         [true] erreichte
        *[false] erreicht
     } die Mehrheit der alten und der neuen Stimmberechtigten
+failover-obstacle-bypassed =
+    { $past ->
+        [true] der Ring übersprang { $node } an einer getrennten Verbindung, und die höchste ID kam nie zurück
+       *[false] der Ring überspringt { $node } an einer getrennten Verbindung, und die höchste ID kommt nie zurück
+    }
 
 ## Who won
 
@@ -298,6 +304,7 @@ failover-head-ordered = Er fragte auf Anweisung
 failover-head-faster = Er erreichte die Wähler zuerst
 failover-head-higher = Er lag höher ({ $term_word })
 failover-head-only = Nur er erreichte genug Stimmberechtigte
+failover-head-higher-id = Seine höhere ID entschied zwischen zwei gleichen Ballots
 failover-choice-votes = { $head }, und er bekam die Mehrheit: { $count } von { $total } { $unit }.
 failover-choice-epoch = Seine Historie war die neueste: Epoche { $own } gegenüber { $other } bei { $rival }.
 failover-choice-zxid = Seine letzte Transaktion war die neueste: zxid { $own } gegenüber { $other } bei { $rival }.
@@ -330,7 +337,7 @@ failover-choice-synchronous = Er war der synchrone Standby.
 failover-choice-only-replica = Kein anderes Replikat bewarb sich.
 failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-Ahead-Log (WAL) als { $rival }.
 failover-choice-priority = Er hatte so viele Daten wie { $rival } und eine höhere failover_priority.
-failover-choice-first-of-equals = Kein Replikat hatte mehr Daten, und er holte den Leader-Key zuerst.
+failover-choice-first-of-equals = Kein Rivale hatte mehr Daten, und er gewann das Rennen um den Leader-Key.
 failover-choice-unstated = Er erklärte sich zum Leader.
 failover-passed-over =
     { $reason ->
@@ -348,8 +355,8 @@ failover-absence =
     })
 failover-progress-turn =
     { $is_available ->
-        [true] { $service } hat ihn eingetragen, aber er weiß es noch nicht.
-       *[false] { $service } hat ihn eingetragen, aber er ist nicht verfügbar und muss erst ausscheiden.
+        [true] { $node } weiß es noch nicht.
+       *[false] { $node } ist nicht verfügbar und muss erst ausscheiden.
     }
 failover-progress-synchronizing = Der gewählte Server muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
 failover-progress-service =
@@ -404,7 +411,7 @@ failover-cost-late-outage = Die letzten { $time } arbeitete kein Leader.
 
 ## Where the time went
 
-failover-phase-still-leading = Leader arbeitet noch
+failover-phase-still-leading = Alter Leader noch aktiv
 failover-phase-unnoticed = Unbemerkt
 failover-phase-expiry = Warten auf Ablauf
 failover-phase-timeout = Warten auf Timeout
@@ -416,7 +423,8 @@ failover-phase-election = Wahl
 failover-phase-synchronization = Log-Abgleich
 failover-phase-short =
     { $phase ->
-        [still_leading] Arbeitet
+        [still_leading] Noch aktiv
+        [unanswered] Stille
         [blocked] Blockiert
         [failed_attempt] Vergeblich
         [election] Wahl

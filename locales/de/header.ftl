@@ -12,3 +12,4 @@ nav-search = Suchen
 nav-share = Teilen
 nav-share-tooltip = Teilen oder einbetten
 menu-title = Menü
+settings-algorithm-picker = Algorithmus: { $algorithm }

@@ -606,4 +606,3 @@ files-run-current = aktueller Lauf
 embed-replay = Wiederholen
 menu-back-to-run = Zurück zu { $run }
 menu-saved-runs = Frühere Läufe
-panel-why-expand = Ereignisse und Regeln

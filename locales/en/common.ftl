@@ -477,3 +477,57 @@ name-watch = watch request
 name-watching = watch reply
 name-wires = network
 name-work = workload
+
+## Descriptions of actions
+
+# $action is a past-tense phrase, such as "crashed N1". The other messages in this section are parts of such phrases.
+action-by-user = You { $action }.
+action-by-scenario = The scenario { $action }.
+action-unnamed = performed an action
+action-enabled-all-rules = re-enabled all rules
+action-disabled-rules =
+    { $count ->
+        [one] disabled a rule
+       *[other] disabled { $count } rules
+    }
+# $effects says how nodes behave without the rules.
+action-disabled-rules-named =
+    { $count ->
+        [one] disabled a rule, so { $effects }
+       *[other] disabled { $count } rules ({ $effects })
+    }
+action-target-leader = the leader
+action-target-old-leader = the old leader
+action-target-candidate = the candidate
+action-target-follower = a follower
+action-target-most-followed = the node with the most followers
+action-target-best-successor = the best successor
+action-target-others = all other nodes
+action-as-learner = {" "}as a learner
+action-forced = {" "}(forced)
+action-on-node = {" "}on { $node }
+action-link-defaults = default settings
+action-link-latency = { $latency } one-way latency
+action-link-loss = { $loss } packet loss
+action-link-latency-and-loss = { $latency } one-way latency, { $loss } packet loss
+action-one-message = a message from { $from } to { $to }
+action-any-messages =
+    { $every ->
+        [true] every message
+       *[false] the next message
+    }
+action-named-messages =
+    { $every ->
+        [true] every { $name }
+       *[false] the next { $name }
+    }
+action-messages-from = { $messages } from { $node }
+action-messages-to = { $messages } to { $node }
+action-clock-normal = at normal speed
+action-clock-drift =
+    { $fast ->
+        [true] { $percent } fast
+       *[false] { $percent } slow
+    }
+action-value-on = on
+action-value-off = off

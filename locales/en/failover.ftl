@@ -114,8 +114,8 @@ failover-unnoticed = Not noticed yet
 failover-means-first-timeout = Its timer ran out before it heard from a leader.
 failover-means-timeout =
     { $has_connection ->
-        [true] The connection stayed open but silent, until its { $timeout } timeout ran out.
-       *[false] Its timer ran out, { $timeout } after the last heartbeat arrived.
+        [true] The connection stayed open but silent, until its timer ran out.
+       *[false] Its timer ran out, because no heartbeat came to reset it.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
@@ -145,7 +145,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = It found that the record still named it.
 failover-means-rebalance = It checks regularly whether the preferred leader leads.
-failover-means-electing = It was still in an earlier election.
+failover-means-electing = An election from before the fault was still going on.
 failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->
@@ -195,6 +195,7 @@ failover-defeat-unavailable =
     { $service ->
         [none] { $node } couldn't finish its election
         [lock] { $node }'s lease had to expire too
+        [partition] { $node } was appointed{ $in_term } and timed out too
         [database] { $node }'s key had to expire too
        *[other] { $node }, next in line, had to time out too
     }
@@ -275,6 +276,11 @@ failover-obstacle-no-joint-quorum =
         [true] reached
        *[false] reaches
     } a majority of both the old and the new voters
+failover-obstacle-bypassed =
+    { $past ->
+        [true] the ring skipped { $node } at a cut link, and the highest ID never completed its round
+       *[false] the ring skips { $node } at a cut link, and the highest ID never completes its round
+    }
 
 ## Who won
 
@@ -298,6 +304,7 @@ failover-head-ordered = It was told to ask
 failover-head-faster = It reached the voters first
 failover-head-higher = It had the higher { $term_word }
 failover-head-only = Only it could reach enough voters
+failover-head-higher-id = Its higher ID broke a tie between two ballots
 failover-choice-votes = { $head }, and it got a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
@@ -330,7 +337,7 @@ failover-choice-synchronous = It was the synchronous standby.
 failover-choice-only-replica = No other replica competed.
 failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.
 failover-choice-priority = It had as much data as { $rival }, and a higher failover_priority.
-failover-choice-first-of-equals = No replica had more data, and it claimed the leader key first.
+failover-choice-first-of-equals = No rival had more data, and it won the race for the leader key.
 failover-choice-unstated = It declared itself the leader.
 failover-passed-over =
     { $reason ->
@@ -348,8 +355,8 @@ failover-absence =
     })
 failover-progress-turn =
     { $is_available ->
-        [true] { $service } has it on record, but it doesn't know yet.
-       *[false] { $service } has it on record, but it is unavailable and has to time out too.
+        [true] The news hasn't reached { $node } yet.
+       *[false] { $node } is unavailable, and has to time out too.
     }
 failover-progress-synchronizing = The elected server must bring a quorum up to date before it may lead.
 failover-progress-service =
@@ -404,7 +411,7 @@ failover-cost-late-outage = No leader worked for the last { $time }.
 
 ## Where the time went
 
-failover-phase-still-leading = Leader still works
+failover-phase-still-leading = Old leader still active
 failover-phase-unnoticed = Unnoticed
 failover-phase-expiry = Waiting for expiry
 failover-phase-timeout = Waiting for a timeout
@@ -416,7 +423,8 @@ failover-phase-election = Election
 failover-phase-synchronization = Syncing logs
 failover-phase-short =
     { $phase ->
-        [still_leading] Working
+        [still_leading] Still active
+        [unanswered] No reply
         [blocked] Blocked
         [failed_attempt] Failed
         [election] Election

@@ -12,3 +12,4 @@ nav-search = Search
 nav-share = Share
 nav-share-tooltip = Share or embed
 menu-title = Menu
+settings-algorithm-picker = Algorithm: { $algorithm }

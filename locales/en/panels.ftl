@@ -619,4 +619,3 @@ files-run-current = current run
 embed-replay = Replay
 menu-back-to-run = Back to { $run }
 menu-saved-runs = Earlier runs
-panel-why-expand = Events and rules

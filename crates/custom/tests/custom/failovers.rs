@@ -14,7 +14,10 @@ fn a_crash_is_told_whether_or_not_the_followers_report_their_leader() {
         let mut sim = run(code, SECOND);
         let old = sim.leader();
         sim.inject(Initiator::User, &Fault::Crash(Target::Leader));
-        sim.run_until(3 * SECOND);
+        while sim.now() < 3 * SECOND {
+            sim.step();
+            assert_eq!(sim.facts().latest_failover().unwrap().defeats().count(), 0, "at {}", sim.now());
+        }
         let [_, failover] = sim.facts().failovers() else { panic!("{:?}", sim.facts().failovers()) };
         assert_eq!(
             (failover.previous, failover.cause.problem, failover.winner()),

@@ -148,9 +148,9 @@ pub fn role_label(node: &NodeModel) -> &'static str {
     }
 }
 
-/// A running replica's lag, and what else decides whether it is promoted. Each has versions, longest first.
+/// A connected replica's lag, and what else decides whether it is promoted. Each has versions, longest first.
 pub(crate) fn replica_labels(node: &NodeModel) -> Vec<Vec<String>> {
-    let is_replica = node.status != Status::Down && node.role_state.role != Role::Leader;
+    let is_replica = node.status != Status::Down && !node.isolated && node.role_state.role != Role::Leader;
     let Some(replica) = node.replica.filter(|_| is_replica) else { return Vec::new() };
     let lag = format_bytes(replica.lag);
     let lag = vec![t!("stage-note-lag", lag), lag];

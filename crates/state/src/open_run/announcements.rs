@@ -2,7 +2,7 @@
 
 use super::{OpenRun, Outcome};
 use conclave_engine::playback::{Milestone, MilestoneKind};
-use conclave_engine::sim::{EventId, MILLISECOND, Simulation};
+use conclave_engine::sim::{EventId, MILLISECOND};
 use conclave_text::failover::{Row, RowKind, tell};
 use conclave_text::{describe_event, t, with_names};
 use std::ops::Range;

@@ -28,6 +28,7 @@ impl Teller<'_> {
         if is_split {
             facts.push(t!("failover-cost-split-brain").into());
         }
+        let is_routine = facts.is_empty() && cost.overwritten.is_none();
         let after_title = facts.len().max(1);
         facts.extend(self.describe_outage(&cost));
         if facts.is_empty() {
@@ -59,7 +60,7 @@ impl Teller<'_> {
             ));
         }
         let title = facts.remove(0).trim_end_matches('.').to_owned();
-        Some(Row { is_alarming, ..Row::new(RowKind::Cost, Some(mark), title, facts) })
+        Some(Row { is_alarming, is_routine, ..Row::new(RowKind::Cost, Some(mark), title, facts) })
     }
 
     fn describe_losses(&self, cost: &Cost) -> Vec<String> {

@@ -54,6 +54,8 @@ pub struct Row {
     pub more: Vec<String>,
     /// Whether data was lost or damaged, or can be at any moment.
     pub is_alarming: bool,
+    /// Whether it adds little to the headline and the picture, so that a narrow story stays on the row before.
+    pub is_routine: bool,
 }
 
 impl Row {
@@ -61,7 +63,7 @@ impl Row {
     fn new(kind: RowKind, mark: Option<Mark>, title: String, mut sentences: Vec<String>) -> Row {
         sentences.retain(|sentence| !sentence.is_empty());
         let more = sentences.split_off(sentences.len().min(2));
-        Row { kind, mark, title, text: join_sentences(&sentences), more, is_alarming: false }
+        Row { kind, mark, title, text: join_sentences(&sentences), more, is_alarming: false, is_routine: false }
     }
 
     /// Everything that the row has to say, as running text.

@@ -14,11 +14,8 @@ impl Teller<'_> {
         // The rivals in a split vote lose one election together.
         defeats.dedup_by(|a, b| matches!(a.2, Defeat::SplitVote(_)) && (a.0.term, a.2) == (b.0.term, b.2));
         let count = defeats.len() + self.failover.dropped_attempts;
-        // One example of each kind is enough, and those that a fault caused come first.
-        sort_by_key(&mut defeats, |(attempt, _, defeat)| (attempt.faults.is_empty(), defeat.is_routine(), defeat.id()));
-        defeats.dedup_by_key(|(_, _, defeat)| defeat.id());
-        let mut sentences: Vec<String> =
-            defeats.iter().map(|&(attempt, _, defeat)| self.describe_defeat(attempt, defeat)).collect();
+        sort_by_key(&mut defeats, |(attempt, _, defeat)| (attempt.faults.is_empty(), defeat.is_routine()));
+        let mut sentences = self.describe_defeats(&defeats);
         let ended = || {
             self.failover.stalls.iter().filter_map(|stall| Some((stall, printed_span(stall.began.at, stall.ended?.at))))
         };
@@ -52,7 +49,28 @@ impl Teller<'_> {
         }
     }
 
-    fn describe_defeat(&self, attempt: &Attempt, defeat: Defeat) -> String {
+    /// One defeat of each kind, and then those of other nodes. No fault is named twice.
+    fn describe_defeats(&self, defeats: &[(&Attempt, Mark, Defeat)]) -> Vec<String> {
+        let mut told: Vec<(&Attempt, Defeat)> = Vec::new();
+        let mut sentences = Vec::new();
+        for by_node in [false, true] {
+            for &(attempt, _, defeat) in defeats {
+                let is_alike = |(other, kind): &(&Attempt, Defeat)| {
+                    kind.id() == defeat.id() && (!by_node || other.node == attempt.node)
+                };
+                if !told.iter().any(is_alike) {
+                    let faults =
+                        told.iter().fold(attempt.faults.clone(), |faults, (other, _)| faults.without(&other.faults));
+                    sentences.push(self.describe_defeat(attempt, defeat, &faults));
+                    told.push((attempt, defeat));
+                }
+            }
+        }
+        sentences.dedup();
+        sentences
+    }
+
+    fn describe_defeat(&self, attempt: &Attempt, defeat: Defeat, faults: &Faults) -> String {
         let node = attempt.node;
         let needed = attempt.needed;
         let unit = self.unit(attempt.asks_for);
@@ -68,7 +86,12 @@ impl Teller<'_> {
                 let what = t!("failover-lost-messages", kind, count = voters.len(), nodes = format_node_set(voters));
                 return t!("failover-defeat-lost", by, what, node, needed, unit);
             }
-            Defeat::Unavailable => t!("failover-defeat-unavailable", node, service = self.service),
+            Defeat::Unavailable => t!(
+                "failover-defeat-unavailable",
+                node,
+                in_term = self.words.in_term(attempt.term),
+                service = self.service
+            ),
             Defeat::NoQuorum(reached) => t!("failover-defeat-no-quorum", node, reached, needed),
             Defeat::OldSession => return t!("failover-defeat-old-session", node),
             Defeat::StaleLog { voters, by_term } => {
@@ -88,7 +111,7 @@ impl Teller<'_> {
             Defeat::Unseated => t!("failover-defeat-unseated", node, term_word = self.words.term_word()),
             Defeat::Unfinished => t!("failover-defeat-unfinished", node),
         };
-        self.because_of(&attempt.faults, &clause)
+        self.because_of(faults, &clause)
     }
 
     /// What a candidate collects, in the plural.
@@ -130,6 +153,7 @@ impl Teller<'_> {
                 t!("failover-obstacle-service-unreachable", past, service = self.service_name())
             }
             Obstacle::UnreachableFavorite(node) => t!("failover-obstacle-favorite", past, node),
+            Obstacle::Bypassed(node) => t!("failover-obstacle-bypassed", past, node),
             Obstacle::LockDelay(delay) => t!("failover-obstacle-lock-delay", delay = format_duration(delay)),
             Obstacle::Failsafe => t!("failover-obstacle-failsafe", node = self.old_leader()),
             Obstacle::Offline(nodes) => t!("failover-obstacle-offline", past, nodes = format_node_set(nodes)),

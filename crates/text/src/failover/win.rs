@@ -3,7 +3,6 @@
 use super::{Row, RowKind, Teller};
 use crate::formatting::{format_bytes, format_list, format_node_set, format_zxid};
 use crate::inspector::joint_tally;
-use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::sim::NodeSet;
 use conclave_engine::sim::facts::failovers::{Absence, Choice, Head, Win};
@@ -34,6 +33,7 @@ impl Teller<'_> {
                     Head::Next => t!("failover-head-next").into(),
                     Head::Ordered => t!("failover-head-ordered").into(),
                     Head::Faster => t!("failover-head-faster").into(),
+                    Head::HigherId => t!("failover-head-higher-id").into(),
                     Head::Higher => t!("failover-head-higher", term_word = self.words.term_word()),
                 };
                 let unit = self.unit(self.failover.leading_attempt().and_then(|attempt| attempt.asks_for));
@@ -101,7 +101,7 @@ impl Teller<'_> {
             Some(attempt) if self.sim.has_service() => {
                 let node = self.sim.node(attempt.node);
                 let is_available = node.is_up() && node.reaches_service();
-                let text = sentence_case(&t!("failover-progress-turn", service = self.service_name(), is_available));
+                let text = t!("failover-progress-turn", node = attempt.node, is_available);
                 return Some(Row::new(RowKind::Win, None, t!("failover-next", node = attempt.node), vec![text]));
             }
             Some(attempt) => match joint_tally(&self.sim.inspect(attempt.node)) {

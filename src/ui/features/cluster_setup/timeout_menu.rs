@@ -25,7 +25,12 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
     let loss = RwSignal::new(start.1);
     let timeout_stops = timeouts.iter().map(|choice| format_exact_range(choice.range)).collect();
     let loss_stops = losses.iter().map(|&loss| format_percent(loss)).collect();
-    let note = t!("timeout-note", has_faults = !original.actions.is_empty());
+    let has_faults = !original.actions.is_empty();
+    let outcome = session.headline().with_untracked(|headline| headline.account.as_ref()?.outcome.clone());
+    let note = move || match outcome.clone().filter(|_| (timeout.get(), loss.get()) != start) {
+        Some(outcome) => t!("timeout-before", outcome),
+        None => t!("timeout-note", has_faults),
+    };
     let on_change = Callback::new(move |()| {
         let chosen = (timeout.get_untracked(), loss.get_untracked());
         let Some(replay) = replay(&original, &timeouts[chosen.0], losses[chosen.1]) else { return };

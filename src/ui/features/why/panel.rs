@@ -87,13 +87,13 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
     };
     let section = move |section: Section| {
         let rules: Vec<_> = section.steps.iter().filter_map(|step| step.rule).map(rule_citation).collect();
-        let has_events = !section.steps.is_empty();
+        let has_rules = !rules.is_empty();
         view! {
             <h3>{section.label}</h3>
             <p class="why-summary">{section.text}</p>
-            <details class="why-events" hidden=!has_events>
-                <summary>{t!("panel-why-expand")}</summary>
-                <ol>{section.steps.into_iter().map(step).collect_view()}</ol>
+            <ol>{section.steps.into_iter().map(step).collect_view()}</ol>
+            <details class="why-rules" hidden=!has_rules>
+                <summary>{t!("panel-why-rules")}</summary>
                 {rules}
             </details>
         }

@@ -41,12 +41,17 @@ impl Inspect for Process {
         }
     }
 
-    fn legend(_: &LeaseSettings) -> Vec<LegendItem> {
+    fn legend(settings: &LeaseSettings) -> Vec<LegendItem> {
+        let [read, write, granted] = if settings.tracks_replicas() {
+            ["key_read", "key_write", "key_granted"]
+        } else {
+            ["lease_read", "lease_write", "lease_granted"]
+        };
         vec![
-            message(Shape::Request, "lease_read"),
+            message(Shape::Request, read),
             REPLY,
-            message(Shape::Write, "lease_write"),
-            message(Shape::Grant, "lease_granted"),
+            message(Shape::Write, write),
+            message(Shape::Grant, granted),
             (LegendSymbol::Timer, "poll_timer"),
         ]
     }

@@ -1,12 +1,34 @@
 //! How the ring chooses a leader, for the account of a failover.
 
-use super::settings::RingSettings;
-use crate::sim::facts::failovers::{Choice, FailoverRules, Signal};
+use super::settings::{Direction, RingSettings};
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, Signal};
+use crate::sim::{ProcessId, Role, Simulation};
 
 pub(super) fn rules(settings: &RingSettings) -> FailoverRules {
     FailoverRules {
         signal: |sim, step| step.is_timer(sim, "election").then_some(Signal::Restarted),
         choice: |sim, _, node| Some(Choice::by_id(sim, node)),
+        obstacle: if settings.direction == Direction::Ascending {
+            |sim, failover| obstacle(sim, failover, 1)
+        } else {
+            |sim, failover| obstacle(sim, failover, usize::from(sim.topology().nodes) - 1)
+        },
         ..FailoverRules::without_votes(settings.leader_timeout.0, &["patience"])
     }
+}
+
+/// A node's successor is `stride` slots ahead. Until an election has failed, a lower ID may still complete its round.
+fn obstacle(sim: &dyn Simulation, failover: &Failover, stride: usize) -> Option<Obstacle> {
+    failover.defeats().next()?;
+    let topology = sim.topology();
+    let count = usize::from(topology.nodes);
+    let candidates = sim.nodes_where(|node| node.is_up() && node.role() == Role::Candidate);
+    let highest =
+        candidates.nodes().reduce(|best, node| if sim.labels().ids.is_higher(node, best) { node } else { best })?;
+    let successor = |&from: &ProcessId| {
+        let mut ring = (1..count).map(|steps| topology.process_at((topology.slot(from) + steps * stride) % count));
+        ring.find(|&node| sim.node(node).hears(from))
+    };
+    let mut round = std::iter::successors(Some(successor(&highest)?), successor).take(count);
+    round.all(|node| node != highest).then_some(Obstacle::Bypassed(highest))
 }

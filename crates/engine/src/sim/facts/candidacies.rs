@@ -4,7 +4,7 @@ use super::elections::Counts;
 use super::step::{Step, has_purpose};
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
 use crate::sim::network::message::{FieldValues, Purpose, Shape};
-use crate::sim::{EventId, Micros, NodeSet, ProcessId, QuorumKind, Reason, Simulation, Status};
+use crate::sim::{EventId, Micros, NodeSet, ProcessId, QuorumKind, Reason, Simulation, Status, VoterStatus};
 
 /// A cluster without a quorum campaigns forever, so the older half is dropped once there are this many candidacies.
 const MAX_CANDIDACIES: usize = 256;
@@ -143,6 +143,9 @@ impl Candidacies {
                 && one.step <= flight.sent_event
                 && one.proposed_term() == flight.term
         };
+        if sim.is_custom() {
+            self.count_reported_vote(sim, from, to);
+        }
         if flight.shape == Shape::Grant {
             if let Some(one) = self.list.iter_mut().rfind(|one| is_about(one, to))
                 && one.is_open
@@ -161,6 +164,15 @@ impl Candidacies {
                 Some(reason) if !one.granted.contains(to) => one.refusals.push((to, reason)),
                 _ => one.granted = one.granted | to.into(),
             }
+        }
+    }
+
+    /// Custom messages don't say which of them are votes, but the candidate reports its tally until it wins.
+    fn count_reported_vote(&mut self, sim: &dyn Simulation, voter: ProcessId, node: ProcessId) {
+        let Some(candidacy) = self.latest_mut(node).filter(|one| one.is_open && one.asks_for.is_some()) else { return };
+        let tally = sim.inspect(node).quorum;
+        if sim.node(node).is_leader() || tally.is_some_and(|it| it.voters.contains(&(voter, VoterStatus::Counted))) {
+            candidacy.votes.insert(voter);
         }
     }
 

@@ -30,7 +30,7 @@ fn undo_rewinds_to_the_action_and_redo_repeats_it() {
     run.undo();
     assert_eq!((run.now(), run.leader()), (SECOND, Some(ProcessId::Node(1))));
     run.redo();
-    assert_eq!(told(&mut run), "Action undone.\nAction redone.");
+    assert_eq!(told(&mut run), "Action undone.\nYou crashed leader N1. N1's heartbeats stopped.\nAction redone.");
     run.seek(3 * SECOND);
     assert_told(&mut run, "won term 2");
 }

@@ -3,7 +3,7 @@
 use super::helpers::{CLUSTERS, assert_tells, assert_well_formed, play, step_until, words};
 use conclave_engine::sim::facts::failovers::{Means, Problem, Silence};
 use conclave_engine::sim::network::message::Shape;
-use conclave_engine::sim::{Fault, MessageSelector, ResumeOrder, SECOND, Target};
+use conclave_engine::sim::{Fault, MessageSelector, ProcessId, ResumeOrder, SECOND, Target};
 use conclave_text::headline::{Severity, headline};
 use conclave_text::why::{Question, explain};
 
@@ -125,7 +125,7 @@ fn zab_tells_a_closed_connection_from_a_silent_one() {
     assert_tells(&play("zab", "at: 5s, crash: leader", 9), &["connection to N5 closed", "higher server ID"]);
     assert_tells(
         &play("zab", "at: 5s, isolate: leader", 9),
-        &["connection stayed open", "1,200 ms", "it lost its quorum"],
+        &["connection stayed open", "its timer ran out", "it lost its quorum"],
     );
     let script = "at: 3s, crash: 4; at: 4s, request: x=1; at: 5s, crash: 5; at: 5s, restart: 4";
     assert_tells(&play("zab", script, 9), &["N3 won", "N4"]);
@@ -194,7 +194,7 @@ fn a_winner_that_a_rival_unseats_at_once_is_a_failed_attempt() {
             "paused leader N4",
             "N1 noticed",
             "N1 led only briefly",
-            "N3 won ballot 2·N3. It had the higher ballot",
+            "N3 won ballot 2·N3. Its higher ID broke a tie",
             "for 534 ms",
         ],
     );
@@ -233,4 +233,25 @@ fn a_missing_node_is_mentioned_only_if_it_might_have_won() {
         let player = play(cluster, "at: 3s, crash: 1; at: 6s, crash: 5", 12);
         assert_eq!(player.sim().facts().latest_failover().unwrap().win.as_ref().unwrap().absent, []);
     }
+}
+
+#[test]
+fn the_last_messages_of_a_leader_are_no_detection() {
+    for seed in 1..=20 {
+        let mut player = play(&format!("bully, seed: {seed}"), "at: 2s, crash: 5", 2);
+        step_until(&mut player, |sim| sim.node(ProcessId::Node(4)).is_leader());
+        player.apply_action(Fault::Pause(Target::Process(ProcessId::Node(4))));
+        step_until(&mut player, |sim| sim.node(ProcessId::Node(3)).is_leader());
+        let failover = player.sim().facts().latest_failover().unwrap();
+        let detection = failover.detection.unwrap();
+        let has_waited = player.now() - failover.began.at > player.sim().failover_rules().timeout;
+        assert_eq!(detection.means.id(), if has_waited { "timeout" } else { "already_electing" }, "{failover:?}");
+    }
+}
+
+#[test]
+fn a_ring_that_bypasses_its_highest_node_is_blocked_until_it_heals() {
+    let script = "at: 3s, cut: {from: 3, to: 4}; at: 3s, crash: 2; at: 3s, crash: 5; at: 12s, heal: true";
+    assert_tells(&play("ring", script, 11), &["No node can take over", "ring skips N4"]);
+    assert_tells(&play("ring", script, 20), &["until the scenario healed the network", "ring skipped N4", "N4 won"]);
 }

@@ -213,11 +213,15 @@ impl Failover {
         let own = self.leading_attempt();
         let began = own.map_or(candidacy.from, |attempt| attempt.began.at);
         let rival = self.defeats().rfind(|(other, mark, _)| other.node != node && mark.at > began);
+        let round = |term: Option<Term>| term.map(|term| term.number);
         let head = match rival {
             _ if electorate.len() > 1 && electorate.nodes().all(|other| other == node || !can_compete(sim, other)) => {
                 Head::Only
             }
             Some((rival, ..)) if rival.term == candidacy.term => Head::Faster,
+            Some((rival, _, Defeat::Preempted | Defeat::Unseated)) if round(rival.term) == round(candidacy.term) => {
+                Head::HigherId
+            }
             Some((_, _, Defeat::Preempted | Defeat::Unseated)) => Head::Higher,
             _ if own.is_some_and(|attempt| attempt.is_ordered) => Head::Ordered,
             _ if !self.stalls.is_empty() || self.defeats().any(|(other, ..)| other.began.at < began) => Head::Next,
@@ -266,12 +270,14 @@ impl Failover {
 /// The voter that a message concerns, if it is a request of the `candidacy` or a vote for it.
 fn voter_of(sim: &dyn Simulation, candidacy: &Candidacy, flight: &Flight) -> Option<ProcessId> {
     let message = flight.message;
-    if flight.sent_event < candidacy.step || flight.term != candidacy.proposed_term() {
+    // Custom code can use any message for either.
+    let fits = |is_of_kind: bool| sim.is_custom() || is_of_kind && flight.term == candidacy.proposed_term();
+    if flight.sent_event < candidacy.step {
         None
-    } else if message.from == candidacy.node && has_purpose(sim, message.kind, Purpose::Candidacy) {
-        Some(message.to)
+    } else if message.from == candidacy.node {
+        fits(has_purpose(sim, message.kind, Purpose::Candidacy)).then_some(message.to)
     } else {
-        (message.to == candidacy.node && flight.shape == Shape::Grant).then_some(message.from)
+        (message.to == candidacy.node && fits(flight.shape == Shape::Grant)).then_some(message.from)
     }
 }
 

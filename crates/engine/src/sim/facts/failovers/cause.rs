@@ -137,7 +137,11 @@ fn within_reach(sim: &dyn Simulation, sender: ProcessId) -> NodeSet {
 
 impl Cause {
     /// Finds the faults behind a `problem` from [`Problem::of`].
-    pub(super) fn of(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId, problem: Problem) -> Cause {
+    pub(super) fn of(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId, mut problem: Problem) -> Cause {
+        if let Problem::CutOff(followers) = &mut problem {
+            let undecided = sim.nodes_where(|node| node.is_up() && node.known_leader().is_none());
+            *followers = *followers | (undecided - within_reach(sim, leader));
+        }
         let mut faults = match problem {
             Problem::NoQuorum { .. } => needed_to_break_quorum(sim, log, leader),
             Problem::NoService => log.separating(sim, leader, &|peer| !peer.is_node()),

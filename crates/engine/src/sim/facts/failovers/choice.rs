@@ -123,6 +123,8 @@ pub enum Head {
     Faster,
     /// It had a rival with a lower term or ballot.
     Higher,
+    /// It had a rival in the same round, whose lower ID made a lower ballot.
+    HigherId,
 }
 
 /// The rule by which a Kafka controller picked a broker.

@@ -39,6 +39,8 @@ pub enum Obstacle {
     ServiceUnreachable,
     /// The servers that could win all vote for this one, which can't reach a quorum.
     UnreachableFavorite(ProcessId),
+    /// The ring leads around the highest candidate, so its ID never returns to it.
+    Bypassed(ProcessId),
     /// The service grants no lease for this long after one has expired.
     LockDelay(Micros),
     /// The primary keeps running without the service, because every member answers it.
@@ -65,6 +67,7 @@ impl Obstacle {
             Obstacle::ServiceDown { .. } => "service_down",
             Obstacle::ServiceUnreachable => "service_unreachable",
             Obstacle::UnreachableFavorite(_) => "unreachable_favorite",
+            Obstacle::Bypassed(_) => "bypassed",
             Obstacle::LockDelay(_) => "lock_delay",
             Obstacle::Failsafe => "failsafe",
             Obstacle::Offline(_) => "offline",
@@ -138,6 +141,7 @@ impl Failover {
         }
         let mut faults = match obstacle {
             Obstacle::NoQuorum { node, .. } => log.separating(sim, node, &ProcessId::is_node),
+            Obstacle::Bypassed(node) => log.separating(sim, node, &|peer| sim.node(peer).is_up()),
             _ => Faults::default(),
         };
         faults.add(log.current.as_ref());

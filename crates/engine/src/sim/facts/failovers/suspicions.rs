@@ -71,7 +71,9 @@ impl Suspicions {
                 means => means,
             };
             let detection = Detection { mark: Mark::now(sim), process: node, means };
-            self.observed = Some(detection);
+            // A follower that accepts another leader has noticed nothing itself.
+            self.observed = Some(detection)
+                .filter(|_| step_down.is_some() || after.role != Role::Follower || after.leader.is_none());
             let inherited = step.delivery.and_then(|flight| self.held(flight.message.from, flight.sent_at));
             let new = inherited.cloned().unwrap_or_else(|| {
                 let leader = before.leader.or(sim.facts().last_elected()).unwrap_or(node);

@@ -22,6 +22,8 @@ pub(in crate::sim) struct FailoverTracker {
     incumbents: Vec<(ProcessId, Option<Problem>)>,
     /// The leader on the service's record.
     holder: Option<(ProcessId, Term)>,
+    /// The order of ZooKeeper's queue when the latest failover began.
+    queue: Vec<ProcessId>,
     /// A request to hand over or to change the voters, which takes some steps to depose the leader.
     order: Option<Cause>,
     /// Why a node that doesn't lead yet was chosen.

@@ -5,7 +5,7 @@ use crate::sim::facts::failovers::injected_faults::Faults;
 use crate::sim::facts::failovers::suspicions::find_cause;
 use crate::sim::facts::failovers::{Cause, Detection, Failover, Means, OtherWinner, Problem, Silence};
 use crate::sim::facts::{Step, StepDownCause};
-use crate::sim::{NodeSet, ProcessId, Role, Simulation};
+use crate::sim::{CoordinationState, NodeSet, ProcessId, Role, Simulation};
 use std::sync::Arc;
 
 impl FailoverTracker {
@@ -43,6 +43,9 @@ impl FailoverTracker {
         };
         failover.cause.faults.merge(&self.log.breaking_ring(sim, leader));
         self.restarted = NodeSet::default();
+        if let Some(CoordinationState::Queue { owners, .. }) = sim.service_record() {
+            self.queue = owners;
+        }
         self.list.push(Arc::new(failover));
     }
 

@@ -66,7 +66,11 @@ impl FailoverTracker {
                 means: Means::AlreadyElecting,
             });
         }
-        failover.win = Some(Win::new(sim, node, choice.unwrap_or(Choice::Unstated), failover.previous));
+        let behind: NodeSet = self.queue.iter().copied().skip_while(|&other| other != node).collect();
+        let defeated: NodeSet = failover.defeats().map(|(attempt, ..)| attempt.node).collect();
+        let mut win = Win::new(sim, node, choice.unwrap_or(Choice::Unstated), failover.previous);
+        win.absent.retain(|&(other, _)| !(behind | defeated).contains(other));
+        failover.win = Some(win);
     }
 
     /// A second fault can strike the leader before the first one is noticed.
@@ -82,6 +86,9 @@ impl FailoverTracker {
     }
 
     fn update_detection(&self, failover: &mut Failover, sim: &dyn Simulation, news: &News) {
+        if news.winner.is_none() && is_reassured(sim, failover) {
+            failover.detection = None;
+        }
         let Some(detection) = news.detection else { return };
         let is_step_down = |detection: Detection| matches!(detection.means, Means::SteppedDown(_));
         let counts = match (failover.detection, detection.means) {
@@ -97,7 +104,10 @@ impl FailoverTracker {
         if !counts {
             return;
         }
-        failover.detection = Some(detection);
+        // No node has noticed this failure yet, so an election message goes back to an earlier one.
+        let is_leftover = has_no_ranking(sim) && matches!(detection.means, Means::Message(_));
+        let means = if is_leftover { Means::AlreadyElecting } else { detection.means };
+        failover.detection = Some(Detection { means, ..detection });
         // Without quorums, one follower's doubt is enough to start an election, so an earlier reason for it counts too.
         if let Some(suspicion) = self.suspicions.held(detection.process, sim.now()).filter(|_| has_no_ranking(sim)) {
             for fault in suspicion.cause.faults.all().iter().filter(|it| it.mark < failover.began && it.cuts_one_link())
@@ -152,4 +162,12 @@ impl FailoverTracker {
         self.incumbents.iter_mut().for_each(|(other, known)| *known = Problem::of(sim, *other));
         self.incumbents.push((node, problem));
     }
+}
+
+/// Whether the last messages of a stopped leader have won every node back, so that its failure is unnoticed again.
+fn is_reassured(sim: &dyn Simulation, failover: &Failover) -> bool {
+    let follows = |node: Node| node.role() == Role::Follower && node.known_leader() == failover.previous;
+    has_no_ranking(sim)
+        && failover.previous.is_some_and(|leader| !sim.node(leader).is_up())
+        && sim.nodes().all(|node| !node.is_up() || follows(node))
 }
