@@ -130,7 +130,7 @@ test("autosave doesn't overwrite a URL whose algorithm is still loading", async 
   await releaseAutosave();
   await waitInPage(page, URL_DELAY_MS);
   await releaseZab();
-  await expect(play.algorithmPicker).toHaveText("Algorithm: Zab");
+  await expect(play.algorithmPicker).toHaveText("Zab");
   await expect(page).toHaveURL(/#\/play\/zab.*seed=4/);
 });
 

@@ -91,10 +91,10 @@ test.describe("on a phone", () => {
     await play.menuItem("Crash us-east").tap();
     await expect(play.title).toHaveText(/^N[345] took over/);
     await play.pause();
-    await expect(play.explanation).toContainText("us-east is down. A quorum remains: 3 of 5 voters.");
+    await expect(play.headline).toContainText(/You crashed us-east.*3 of 5 votes/);
     await play.chooseFromMore("Isolate eu-west");
     await expect(play.stage.sides).toContainText("eu-west");
-    await expect(play.explanation).toContainText("eu-west is cut off");
+    await expect(play.headline).toContainText(/eu-west.*No node can take over/);
     await play.undo();
     await play.showTab("Inspect");
     await expect(setup.facts).toContainText(/us-east2 nodes\. The cluster survives.*the other regions are healthy/);
@@ -152,7 +152,7 @@ test("Patroni on two sites fails over only while etcd keeps its majority", async
   await expect(play.stage.view).toContainText("sync standby");
   await setup.region("site-a").press("Enter");
   await play.menuItem("Crash site-a").click();
-  await expect(play.title).toHaveText("No replica can be promoted");
+  await expect(play.failoverRows.last()).toContainText(/No node can take over.*synchronous standby/);
 });
 
 test("when etcd goes down with one of two sites, the hint offers a tiebreaker", async ({ page }) => {
@@ -169,10 +169,10 @@ test("when etcd goes down with one of two sites, the hint offers a tiebreaker", 
   await follow("Add a tiebreaker");
   await expect(play.clusterPicker).toHaveText("3 regions");
   await follow("Crash the leader's region");
-  await expect(play.title).toHaveText("N4 is the primary");
+  await expect(play.title).toHaveText(/^N4 took over/);
 
   await play.whyButton.click();
-  await expect(play.whySummary).toBeVisible();
+  await expect(play.whySummary.first()).toBeVisible();
   await waitInPage(page);
   await expect(play.stage.view).toContainText("site-b");
   expect(await play.story.evaluate((it) => it.scrollHeight - it.clientHeight), "clipped text").toBeLessThanOrEqual(1);

@@ -84,7 +84,7 @@ test("the element works from a CDN that serves HTML as plain text", async ({ pag
     });
     await page.goto(await serveSite(site));
     const { player } = new ElementHost(page).element();
-    await expect(player.status).toContainText("N1, N2, N3, N4 and N5 have 1 vote each");
+    await expect(player.status).toContainText("N1, N2, N3, N4 and N5 split the vote");
     const [app] = await Promise.all([context.waitForEvent("page"), player.openLink.click()]);
     await expect(app.getByRole("heading", { name: /Split vote in term/ })).toBeVisible();
   } finally {

@@ -131,7 +131,7 @@ test("the Share dialog turns the run on the Play page into an exercise", async (
   await openApp(page, "#/play/raft?n=5&seed=3&t=2s");
   const play = new PlayPage(page);
   await page.keyboard.press("c");
-  await expect(play.headline).toContainText("No node hears from");
+  await expect(play.headline).toContainText("You isolated leader N2");
   await play.shareButton.click();
   await new ShareDialog(page).createExercise.click();
   await expect(new ExercisePage(page).goalOption("Two nodes act as leader")).toBeVisible();

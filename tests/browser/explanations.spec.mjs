@@ -45,7 +45,7 @@ test("the headline, a node, a safety property, an event and a message can be exp
     await play.whyButton.click();
     await expect(play.whyQuestion).toHaveText("Why is N1 the leader?");
     await expect(play.whySummary).toContainText(["The cluster started.", "3 of 5 votes."]);
-    await play.whyEventToggles.last().click();
+    await play.whyRuleToggles.last().click();
     await expect(play.whyRules).toContainText([/majority.*Raft paper, §5\.2 · rule R-7/]);
     const time = Number((await play.whyStepTimes.last().textContent()).replace(/\D/g, ""));
     await play.whySteps.last().click();
@@ -61,8 +61,7 @@ test("Q traces a missing leader back to the crash, in a panel that fits every sc
   await expect(play.whyQuestion).toHaveText("Why is there no leader?");
   await expect(play.whySummary).toContainText(["You crashed leader N1.", "will start an election in"]);
   await expect(play.whyQuestion).toBeFocused();
-  await play.whyEventToggles.first().click();
-  await expect(play.whyChain).toContainText("You crashed N1.");
+  await expect(play.whyChain.first()).toContainText("You crashed N1.");
   const check = async () => {
     await expect(play.whyPanel).toBeInViewport({ ratio: 0.999 });
     expect(await play.whyPanel.evaluate((panel) => panel.scrollWidth - panel.clientWidth)).toBeLessThanOrEqual(0);

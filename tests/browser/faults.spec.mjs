@@ -64,24 +64,22 @@ test("a paused leader and a partitioned leader both become stale", async ({ page
     await play.press("p");
     await play.expectLastAction(/paused N1/);
     await play.seek(2000);
-    await expect(play.title).toHaveText(/^Two leaders/);
+    await expect(play.failoverRows.last()).toContainText("N1 is paused, and doesn't know that it was replaced.");
     await expect(play.resumeButton).toHaveAccessibleName("Resume N1");
     await play.press("p");
     await play.expectLastAction(/resumed N1/);
   });
 
-  await test.step("a partition raises a warning but violates no property", async () => {
+  await test.step("a partitioned leader that can't commit raises no alarm and violates no property", async () => {
     await play.reset();
     await play.pause();
     await play.seek(900);
     await play.partitionLeaderIntoMinority();
     await play.play("1");
-    await expect(play.title).toHaveText(/^Two leaders/);
-    await expect(play.explanation).toContainText("The failover took");
+    await expect(play.failoverRows.last()).toContainText("N1 still thinks it leads, but can't commit.");
     await play.pause();
-    await expect(play.explanation).toHaveText(/^Only N[2-5] can reach a quorum\. The failover took [\d,]+ ms\. Why\?$/);
-    await expect(play.alarms).toHaveText(/Warning: Two leaders/);
-    await expect(play.warningBadge).toBeVisible();
+    await expect(play.title).toHaveText(/^N[2-5] took over after [\d,]+\sms$/);
+    await expect(play.warningBadge).toBeHidden();
     await expect(play.violatedProperties).toHaveCount(0);
     await expectAccessible(page);
     await play.press("h");
@@ -203,9 +201,7 @@ test("learners and non-members are labeled, and a non-member can replace a voter
   await play.open("#/play/raft?scenario=raft-members-join&t=1900");
   await expect(play.stage.node(4)).toHaveAccessibleName(/^N4, learner/);
   await expect(play.stage.node(5)).toHaveAccessibleName(/^N5, non-member/);
-  await expect(play.headline).toContainText(
-    "The followers are N2 and N3. N4 is a non-voting member. N5 is not a cluster member.",
-  );
+  await expect(play.headline).toContainText("N4 is a non-voting member.");
   await play.stage.node(5).click();
   await play.chooseFromMore("Replace N3 with this node");
   await play.expectLastAction("Undo: changed the voting members to N1, N2 and N5");

@@ -160,7 +160,7 @@ test("an exercise counts a gesture, and refuses one that exceeds its limit", asy
   await expect(page.locator(".pager-count")).toHaveText("1 fault");
   await pointer.drag(await play.stage.nodeCenter(2), await play.stage.nodeCenter(1));
   await expect(play.notice).toContainText("only once, so nothing was changed");
-  await expect(play.stage.sides).toContainText("1 of 5");
+  await expect(play.stage.sides).toContainText("1 node");
 });
 
 test("a gesture on either side of Compare changes both runs, and is one undo step", async ({ page }) => {

@@ -39,11 +39,9 @@ test("the hints lead to the double sale and the rejection", async ({ page }) => 
   await play.open("", { firstVisit: true });
   for (const name of STEPS) await follow(play, name);
   await expectHold(play, /^Seat \d+ was sold twice$/);
-  const [seat] = (await play.title.textContent()).match(/\d+/);
   await follow(play, "Replay with fencing on");
   await expectHold(play, "Fencing stopped the double sale");
   await expect(play.explanation).toContainText(/The store rejected N\d's write: token \d+ is lower than \d+\./);
-  await expect(play.explanation).toContainText(`had already sold seat ${seat}.`);
   await follow(play, "Continue");
   await play.expectPlaying();
   await expect(play.suggestedAction).toHaveText(["Compare two algorithms"]);
@@ -76,8 +74,7 @@ test("the story names a cut link, and Heal stays while any link is cut", async (
   await play.press("l");
   await play.linkAction(play.linkRows.first(), /^Cut both ways/).click();
   await play.press("Escape");
-  await expect(play.explanation).toContainText("N2 no longer hears from the leader and will time out if that lasts.");
-  await expect(play.explanation).toContainText("The link between N1 and N2 is cut.");
+  await expect(play.explanation).toContainText("N2 is cut off from the leader.");
   await play.nextChangeButton.click();
   await expect(play.title).toHaveText("N2 is asking for votes");
   await play.healButton.click();

@@ -66,7 +66,7 @@ test("the report can be copied, survives a reload and continues in the simulator
   await expect(logs.simulatedOutcomes).toContainText("With PreVote");
   await logs.continueInSimulator.click();
   const play = new PlayPage(page);
-  await expect(play.algorithmPicker).toHaveText("Algorithm: Raft");
+  await expect(play.algorithmPicker).toHaveText("Raft");
   await expect(play.clusterPicker).toHaveText("3 nodes");
   await expect(page).toHaveURL(/#\/play/);
 });

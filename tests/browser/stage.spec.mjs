@@ -9,7 +9,7 @@ test("a Zab election shows each vote, each zxid and the deciding comparison", as
   const play = new PlayPage(page);
   const { stage } = play;
   await play.open("#/play/zab?seed=1&t=150", { firstVisit: true });
-  await expect(play.headline).toContainText(/Election phase.*N4 and N5 tied on .*so the highest server ID wins\./);
+  await expect(play.headline).toContainText("The servers vote for the newest log, and the highest ID breaks a tie.");
   await expect(stage.boxes).toHaveAccessibleName(/N5 > N4/);
   for (const viewport of ["desktop", "phone"]) {
     await showOn(page, viewport);
@@ -22,7 +22,8 @@ test("a new Paxos run shows both phases", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open("#/play/paxos");
   await play.play("1/2");
-  await expect(play.headline).toContainText(/in ballot 1·.*\(phase 1\)\. A majority then accepted/);
+  await expect(play.headline).toContainText(/in ballot 1·.*3 of 5 promises/);
+  await expect(page.getByText(/Accepted 1: 1·N\d x=1/)).toHaveCount(5);
 });
 
 test("the ZooKeeper recipe shows its queue of znodes and its servers", async ({ page }) => {

@@ -22,7 +22,7 @@ test("the ledger shows the damage that a stale leader does", async ({ page }) =>
   const { play, store } = await openLedger(page, MINORITY_WRITES);
   await expect(store.corruptedLedger).toBeVisible();
   await expect(play.headline).toContainText(
-    /Seat \d+ was sold twice.*N1 can't commit to the cluster's log, but it can still write to the store/,
+    /Seat \d+ was sold twice.*N1 decided to sell seat \d+ without knowing of N5.*The store doesn't check who leads/,
   );
   await expect(store.staleWrites.first()).toHaveText(/N1 sells to \w+.*stale: token 1 arrived after 2/);
   expect(await store.tokens.allTextContents()).toEqual(expect.arrayContaining(["1", "2"]));

@@ -92,7 +92,7 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
             false => Suggestion::Watch,
         },
         None => Suggestion::Watch,
-        Some(_) if sim.facts().latest_failover().is_some_and(|it| it.ended.is_none()) => Suggestion::Watch,
+        Some(_) if sim.facts().latest_failover().is_some_and(|it| it.win.is_none()) => Suggestion::Watch,
         Some(_) if !has_workload && !was_tried(|fault| matches!(fault, Fault::Crash(_))) => Suggestion::Crash,
         Some(_) if !has_workload && !was_partitioned(sim) => Suggestion::Partition,
         Some(_) if !has_workload => Suggestion::StartWorkload,

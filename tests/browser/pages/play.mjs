@@ -136,7 +136,7 @@ export class PlayPage {
     this.whyPanel = root.locator(".why-panel:not(.tale)");
     this.whyQuestion = this.whyPanel.getByRole("heading", { level: 2 });
     this.whySummary = this.whyPanel.locator(".why-summary");
-    this.whyEventToggles = this.whyPanel.locator("summary:visible");
+    this.whyRuleToggles = this.whyPanel.locator("summary:visible");
     this.whyChain = this.whyPanel.getByRole("list");
     this.whySteps = this.whyPanel.locator("button.why-step");
     this.whyStepTimes = this.whySteps.locator(".ev-at");

@@ -200,7 +200,9 @@ fn headline_question(sim: &dyn Simulation) -> Question {
     let is_news = |&(at, event): &(Micros, EventId)| {
         sim.history().event(event).is_some() && sim.facts().latest_failover().is_none_or(|it| it.began.at <= at)
     };
+    let fenced = store_writes::recent_fenced_write(sim).filter(|write| is_news(&(write.at, write.event)));
     match general {
+        Question::Failover if let Some(write) = fenced => Question::Fenced(write.writer),
         Question::Failover if let Some((_, event)) = stale_read().filter(is_news) => Question::Event(event),
         Question::Failover if let Some(rival) = sim.facts().challenger() => Question::StartedElection(rival.node),
         _ => general,
