@@ -126,7 +126,7 @@ failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
 failover-means-stepped-down = Er trat zurück: { $reason }.
 failover-means-expired =
     { $service ->
-        [queue] Bei der ersten Prüfung nach { $timeout } Stille endete die Session von { $leader }, und sein Znode wurde gelöscht.
+        [queue] Mindestens { $timeout } nach dem letzten Heartbeat endete die Session von { $leader }, und sein Znode wurde gelöscht.
         [partition] Die Session von { $leader } lief ab, { $timeout } nach dem letzten Heartbeat.
         [database] Der Leader-Key lief ab, { $timeout } nach der letzten Erneuerung.
        *[lock] Die Lease lief ab, { $timeout } nach der letzten Erneuerung.
@@ -136,7 +136,7 @@ failover-means-old-session =
         [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
        *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
     }
-failover-means-lapsed = Bei seiner regelmäßigen Prüfung war die Lease ({ $timeout }) abgelaufen.
+failover-means-lapsed = Jeder Knoten misst die Lease selbst, und dieser sah { $timeout } lang keine Erneuerung.
 failover-means-vacant =
     { $service ->
         [queue] Der Znode von { $leader } wurde gelöscht, also musste keine Session ablaufen.
@@ -149,7 +149,7 @@ failover-means-electing = Eine Wahl aus der Zeit vor dem Fehler lief noch.
 failover-awaits-heartbeat = Mit dem nächsten Heartbeat erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->
-        [lock] Erst muss die Lease von { $leader } ({ $timeout }) enden.
+        [lock] Ein anderer Knoten muss erst das Ende der Lease von { $leader } ({ $timeout }) feststellen.
         [database] Erst muss der Leader-Key von { $leader } ({ $timeout }) frei werden.
        *[other] Erst muss die Session von { $leader } ({ $timeout }) enden.
     }
@@ -195,7 +195,7 @@ failover-defeat-unavailable =
     { $service ->
         [none] { $node } konnte seine Wahl nicht beenden
         [lock] auch die Lease von { $node } musste ablaufen
-        [partition] { $node } wurde{ $in_term } ernannt und fiel auch aus
+        [partition] { $node } konnte seine Ernennung{ $in_term } nicht annehmen
         [database] auch der Key von { $node } musste ablaufen
        *[other] auch die Session des nächsten Knotens { $node } musste ablaufen
     }
@@ -407,7 +407,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
 failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
 failover-cost-other-winners = der Sieg wurde auch von { $nodes } beansprucht
-failover-cost-late-outage = Die letzten { $time } arbeitete kein Leader.
+failover-cost-late-outage = Während { $time } des Failovers arbeitete kein Leader.
 
 ## Where the time went
 

@@ -126,7 +126,7 @@ failover-means-ordered = It was told to act at once.
 failover-means-stepped-down = It stepped down: { $reason }.
 failover-means-expired =
     { $service ->
-        [queue] At its first check after { $timeout } of silence, it ended { $leader }'s session and deleted its znode.
+        [queue] { $leader }'s session expired, at least { $timeout } after its last heartbeat, which deleted its znode.
         [partition] { $leader }'s session expired, { $timeout } after its last heartbeat.
         [database] The leader key expired, { $timeout } after its last renewal.
        *[lock] The lease expired, { $timeout } after its last renewal.
@@ -136,7 +136,7 @@ failover-means-old-session =
         [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
        *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
     }
-failover-means-lapsed = Its regular check found that the { $timeout } lease had expired.
+failover-means-lapsed = Each node times the lease itself, and this one had seen no renewal for { $timeout }.
 failover-means-vacant =
     { $service ->
         [queue] { $leader }'s znode was deleted, so no session had to expire.
@@ -149,7 +149,7 @@ failover-means-electing = An election from before the fault was still going on.
 failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->
-        [lock] { $leader }'s { $timeout } lease has to end first.
+        [lock] Another node has to find that { $leader }'s { $timeout } lease has ended.
         [database] { $leader }'s { $timeout } leader key has to expire or be released first.
        *[other] { $leader }'s { $timeout } session has to end first.
     }
@@ -195,7 +195,7 @@ failover-defeat-unavailable =
     { $service ->
         [none] { $node } couldn't finish its election
         [lock] { $node }'s lease had to expire too
-        [partition] { $node } was appointed{ $in_term } and timed out too
+        [partition] { $node } couldn't take up its appointment{ $in_term }
         [database] { $node }'s key had to expire too
        *[other] { $node }, next in line, had to time out too
     }
@@ -358,7 +358,7 @@ failover-progress-turn =
         [true] The news hasn't reached { $node } yet.
        *[false] { $node } is unavailable, and has to time out too.
     }
-failover-progress-synchronizing = The elected server must bring a quorum up to date before it may lead.
+failover-progress-synchronizing = The server with the most votes must bring a quorum up to date before it may lead.
 failover-progress-service =
     { $service ->
         [queue] The first connected client in the queue will lead.
@@ -407,7 +407,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
 failover-cost-other-winners = { $nodes } missed the result and claimed the win too
-failover-cost-late-outage = No leader worked for the last { $time }.
+failover-cost-late-outage = No leader worked for { $time } of the failover.
 
 ## Where the time went
 

@@ -124,6 +124,9 @@ pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) ->
             _ if sim.facts().latest_failover().is_some_and(|it| sim.facts().cost(it).loses_writes()) => {
                 t!("why-question-lost-writes").into()
             }
+            Some(_) if let Some(write) = store_writes::recent_fenced_write(sim) => {
+                return question_text(words, sim, Question::Fenced(write.writer));
+            }
             _ if sim.facts().has_split_brain() => t!("why-question-multiple-leaders").into(),
             Some(node) => t!("why-question-leader", node),
             None => t!("why-question-no-leader", has_claim = sim.leader().is_some()),
@@ -200,9 +203,7 @@ fn headline_question(sim: &dyn Simulation) -> Question {
     let is_news = |&(at, event): &(Micros, EventId)| {
         sim.history().event(event).is_some() && sim.facts().latest_failover().is_none_or(|it| it.began.at <= at)
     };
-    let fenced = store_writes::recent_fenced_write(sim).filter(|write| is_news(&(write.at, write.event)));
     match general {
-        Question::Failover if let Some(write) = fenced => Question::Fenced(write.writer),
         Question::Failover if let Some((_, event)) = stale_read().filter(is_news) => Question::Event(event),
         Question::Failover if let Some(rival) = sim.facts().challenger() => Question::StartedElection(rival.node),
         _ => general,

@@ -63,7 +63,7 @@ pub fn Hint(
             view! { <Lazy load=move || load_candidate_picker(session, shows_answers)/> }.into_any()
         } else if is_introduction.get() {
             let text = t!("hint-introduction", click = click_verb());
-            view! { <p><b>{t!("hint-introduction-title")}</b>" "{text}</p> }.into_any()
+            view! { <p class="hint-introduction"><b>{t!("hint-introduction-title")}</b>" "{text}</p> }.into_any()
         } else {
             view! { <p class="hint-text">{text}</p> }.into_any()
         }

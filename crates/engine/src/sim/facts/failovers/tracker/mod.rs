@@ -99,6 +99,7 @@ impl FailoverTracker {
         }
         let mut news = self.read_step(sim, step, is_outage);
         self.end_if_established(sim, step, &news);
+        news.is_outage &= !self.has_silent_followers;
         if !self.is_open() {
             self.begin_if_lost(sim, step, &news);
             news.begins = true;
