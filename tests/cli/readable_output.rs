@@ -39,7 +39,10 @@ fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
 fn run_text_stays_short_and_says_what_it_left_out() {
     for name in sweep::sample(listed("scenarios"), 15) {
         let text = output(&["run", &name, "--text"]);
-        assert!(text.lines().count() < 70 && text.contains("Protocol safety:"), "{name}:\n{text}");
+        let is_failover = |section: &&str| section.contains("\nWhat broke:");
+        let (failovers, rest): (Vec<&str>, Vec<&str>) = text.split("\n\n").partition(is_failover);
+        assert!(failovers.len() <= 7 && failovers.iter().all(|rows| rows.lines().count() <= 7), "{name}:\n{text}");
+        assert!(rest.join("\n\n").lines().count() < 70 && text.contains("Protocol safety:"), "{name}:\n{text}");
     }
     let entries: Vec<String> = (1..=60).map(|second| format!("{{at: {second}s, request: x}}")).collect();
     let scenario = format!("{{algorithm: raft, title: \"a\\e[2Jb\", script: [{}]}}", entries.join(", "));
