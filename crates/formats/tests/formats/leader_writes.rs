@@ -5,8 +5,6 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, SECOND, Target};
 use conclave_formats::Setup;
 use conclave_formats::url::{AppRoute, Page, fits_short_url, short_url};
-use conclave_text::Words;
-use conclave_text::headline::headline;
 
 fn fresh(id: &str) -> Setup {
     Setup::default_for(Algorithm::by_id(id).expect("a known algorithm")).for_fresh_play()
