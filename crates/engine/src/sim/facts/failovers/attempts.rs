@@ -11,6 +11,8 @@ use crate::sim::{EventId, Flight, Node, NodeSet, ProcessId, QuorumKind, Reason, 
 
 /// More than a round in which every node of the largest cluster campaigns.
 const MAX_ATTEMPTS: usize = 64;
+/// In a busier network, searching the messages would slow every step, so any voter that has not refused may yet agree.
+const MAX_SEARCHED_FLIGHTS: usize = 1_024;
 
 /// One node's campaign, or its turn at the service.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -141,7 +143,9 @@ impl Failover {
         }
         for index in 0..self.attempts.len() {
             let attempt = &mut self.attempts[index];
-            if attempt.defeat.is_some() && step.process != Some(attempt.node) {
+            let is_unrelated =
+                step.timer().is_some() || step.delivery.is_some_and(|it| it.message.from != attempt.node);
+            if (attempt.defeat.is_some() || is_unrelated && !is_new) && step.process != Some(attempt.node) {
                 continue;
             }
             let is_own = |one: &&Candidacy| (one.node, one.step) == (attempt.node, attempt.candidacy);
@@ -283,6 +287,9 @@ fn voter_of(sim: &dyn Simulation, candidacy: &Candidacy, flight: &Flight) -> Opt
 
 /// The voters whose votes have arrived or may yet arrive.
 fn possible_votes(sim: &dyn Simulation, candidacy: &Candidacy) -> NodeSet {
+    if sim.kernel().flights.len() > MAX_SEARCHED_FLIGHTS {
+        return candidacy.votes | (sim.node(candidacy.node).connected_nodes() - candidacy.refusers());
+    }
     let arriving = sim.messages_in_flight().filter(|flight| !sim.node(flight.message.to).is_down());
     let pending: NodeSet = arriving.filter_map(|flight| voter_of(sim, candidacy, flight)).collect();
     candidacy.votes | pending | candidacy.granted.nodes().filter(|&voter| is_writing(sim, voter)).collect()
