@@ -47,7 +47,7 @@ fn no_successor_is_promised_while_the_service_is_down() {
 #[test]
 fn a_restarted_holder_waits_for_its_own_lease() {
     let player = play("lease, nodes: 1, settings: {preset: kubernetes}", "at: 20s, crash: 1; at: 21s, restart: 1", 60);
-    assert_tells(&player, &["15 s lease", "new identity", "its own old lease to expire"]);
+    assert_tells(&player, &["no renewal for 15 s", "new identity", "its own old lease to expire"]);
 }
 
 #[test]
