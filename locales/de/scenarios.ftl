@@ -63,7 +63,7 @@ scenario-raft-stale-read-summary = N1 ist in der Minderheit und liefert lokal x=
 scenario-raft-slow-lease-title = Lease-Read mit zu langsamer Uhr
 scenario-raft-slow-lease-summary = Solange seine Lease gilt, darf N1 lokal lesen. Weil seine Uhr zu langsam läuft, tut er das noch, als N2 schon Leader ist und x=2 geschrieben hat.
 scenario-raft-members-2015-title = Der Membership-Bug von 2015
-scenario-raft-members-2015-summary = N1 fügt N5 hinzu, während N2 N1 entfernt. Ein Commit von N2 wird überschrieben. Frag „Warum?“ und wiederhole den Lauf mit der Regel von 2015.
+scenario-raft-members-2015-summary = N1 fügt N5 hinzu, während N2 N1 entfernt. Ein Commit von N2 wird überschrieben. Öffne „Details“ und wiederhole den Lauf mit der Regel von 2015.
 scenario-raft-members-lost-title = Notbetrieb nach Verlust von drei der fünf Knoten
 scenario-raft-members-lost-summary = Zwei Knoten können nicht committen. Bei 4 s erzwingt ein Admin eine neue Konfiguration. Später kehren die drei ausgefallenen Knoten zurück und überstimmen die beiden.
 scenario-raft-empty-disks-title = Ersatz-Hosts mit leeren Platten übernehmen

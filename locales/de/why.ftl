@@ -203,6 +203,6 @@ rule-r31b = In etcd, TiKV und CockroachDB startet ein Server keine Wahl, währen
 rule-r31b-source = etcd/raft; TiKV, store/fsm/peer.rs
 rule-r31c = In etcd und raft-rs sendet der Leader einem Follower nur Heartbeats, solange ein Snapshot für ihn aussteht.
 rule-r31c-source = etcd/raft; raft-rs, src/raft.rs
-why-current-state = Der Cluster jetzt
+why-current-state = Zustand des Clusters
 why-stalled = Das muss sich ändern, bevor ein Knoten gewinnen kann.
 why-question-lost-writes = Warum gingen bestätigte Schreibvorgänge verloren?

@@ -63,7 +63,7 @@ scenario-raft-stale-read-summary = N1 is in the minority and returns x=1 from lo
 scenario-raft-slow-lease-title = A lease read with a slow clock
 scenario-raft-slow-lease-summary = N1 may serve reads locally while its lease is valid. Its clock runs slow, so N1 still trusts the lease after N2 has become leader and written x=2.
 scenario-raft-members-2015-title = The 2015 membership change bug
-scenario-raft-members-2015-summary = N1 adds N5 while N2 removes N1, and an entry that N2 committed is overwritten. Select “Why?” to see the cause, then replay with the 2015 fix enabled.
+scenario-raft-members-2015-summary = N1 adds N5 while N2 removes N1, and an entry that N2 committed is overwritten. Select “Details” to see the cause, then replay with the 2015 fix enabled.
 scenario-raft-members-lost-title = Forced recovery after losing three of five nodes
 scenario-raft-members-lost-summary = The two survivors cannot commit until an operator forces a new configuration at 4 s. Later, the three lost nodes rejoin and outvote the survivors.
 scenario-raft-empty-disks-title = Replacement hosts with empty disks take over

@@ -207,6 +207,6 @@ rule-r31b = In etcd, TiKV and CockroachDB, a server doesn't start an election wh
 rule-r31b-source = etcd/raft; TiKV, store/fsm/peer.rs
 rule-r31c = In etcd and raft-rs, the leader sends a follower only heartbeats while a snapshot for that follower is pending.
 rule-r31c-source = etcd/raft; raft-rs, src/raft.rs
-why-current-state = The cluster now
+why-current-state = Cluster state
 why-stalled = That has to change before a node can win.
 why-question-lost-writes = Why were acknowledged writes lost?
