@@ -1,4 +1,4 @@
-//! Traces each node's loss of faith in its leader back to the node that doubted first, and to the reason.
+//! Traces each election back to the node that first suspected the leader, and to its reason.
 
 use super::fault_log::FaultLog;
 use super::injected_faults::Faults;
@@ -112,7 +112,7 @@ fn find_means(sim: &dyn Simulation, log: &FaultLog, step: &Step, step_down: Opti
     }
 }
 
-/// Why a process came to doubt a `leader` that is running and connected.
+/// Why a process suspected a `leader` that is running and connected.
 pub(super) fn find_cause(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId, detection: Detection) -> Cause {
     let process = detection.process;
     let latest_fault = || Faults::of(log.latest(&|action| action.at == sim.now()));

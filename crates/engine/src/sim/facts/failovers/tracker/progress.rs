@@ -73,7 +73,7 @@ impl FailoverTracker {
         failover.win = Some(win);
     }
 
-    /// A second fault can strike the leader before the first one is noticed.
+    /// A second fault can affect the leader before the first one is noticed.
     fn update_cause(&self, failover: &mut Failover, sim: &dyn Simulation) {
         let Some(leader) = failover.previous.filter(|_| failover.detection.is_none()) else { return };
         let is_worse = |&problem: &Problem| {
@@ -108,7 +108,7 @@ impl FailoverTracker {
         let is_leftover = has_no_ranking(sim) && matches!(detection.means, Means::Message(_));
         let means = if is_leftover { Means::AlreadyElecting } else { detection.means };
         failover.detection = Some(Detection { means, ..detection });
-        // Without quorums, one follower's doubt is enough to start an election, so an earlier reason for it counts too.
+        // Without quorums, one follower's timeout starts an election, so an earlier fault behind it counts too.
         if let Some(suspicion) = self.suspicions.held(detection.process, sim.now()).filter(|_| has_no_ranking(sim)) {
             for fault in suspicion.cause.faults.all().iter().filter(|it| it.mark < failover.began && it.cuts_one_link())
             {
