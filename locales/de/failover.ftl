@@ -94,6 +94,7 @@ failover-problem-unanswered = { $leader } bekam nicht rechtzeitig Antwort, denn 
 failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
 failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
 failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
+failover-gave-up = Er trat { $time } später von selbst zurück.
 failover-silence-cut = eine Verbindung war getrennt
 failover-silence-stopped = { $node } lief nicht
 failover-silence-lost =
@@ -110,7 +111,6 @@ failover-noticed = { $node } bemerkte es nach { $time }
 failover-went-first = { $node } begann nach { $time }
 failover-reacted = { $node } reagierte zuerst
 failover-acted = { $node } wartete auf keinen Timeout
-failover-unnoticed = Noch unbemerkt
 failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hörte.
 failover-means-timeout =
     { $has_connection ->
@@ -126,17 +126,20 @@ failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
 failover-means-stepped-down = Er trat zurück: { $reason }.
 failover-means-expired =
     { $service ->
-        [queue] Mindestens { $timeout } nach dem letzten Heartbeat endete die Session von { $leader }, und sein Znode wurde gelöscht.
-        [partition] Die Session von { $leader } lief ab, { $timeout } nach dem letzten Heartbeat.
-        [database] Der Leader-Key lief ab, { $timeout } nach der letzten Erneuerung.
-       *[lock] Die Lease lief ab, { $timeout } nach der letzten Erneuerung.
+        [database] Der Leader-Key lief nach { $timeout } ohne Erneuerung ab
+        [lock] Die Lease lief nach { $timeout } ohne Erneuerung ab
+        [queue] Session und Znode von { $leader } verfielen nach { $timeout } Stille
+       *[partition] Die Session von { $leader } endete nach { $timeout } Stille
+    }{ $began_earlier ->
+        [true] , davon { $before } vor dem Fehler.
+       *[false] .
     }
 failover-means-old-session =
     { $service ->
         [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
        *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
     }
-failover-means-lapsed = Jeder Knoten misst die Lease selbst, und dieser sah { $timeout } lang keine Erneuerung.
+failover-means-lapsed = Er sah { $timeout } lang keine Erneuerung, also war die Lease bei seiner nächsten Abfrage abgelaufen.
 failover-means-vacant =
     { $service ->
         [queue] Der Znode von { $leader } wurde gelöscht, also musste keine Session ablaufen.
@@ -149,10 +152,12 @@ failover-means-electing = Eine Wahl aus der Zeit vor dem Fehler lief noch.
 failover-awaits-heartbeat = Mit dem nächsten Heartbeat erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->
-        [lock] Ein anderer Knoten muss erst das Ende der Lease von { $leader } ({ $timeout }) feststellen.
+        [lock] Erst muss die Lease von { $leader } ({ $timeout }) enden.
         [database] Erst muss der Leader-Key von { $leader } ({ $timeout }) frei werden.
        *[other] Erst muss die Session von { $leader } ({ $timeout }) enden.
     }
+failover-awaits-lapse = Jeder Standby zählt { $timeout } ab der letzten Erneuerung, die er gesehen hat.
+failover-awaits-silence = Die letzten Nachrichten von { $leader } sind noch zu den Followern unterwegs.
 
 ## What failed, and what is missing
 
@@ -205,13 +210,17 @@ failover-defeat-stale-log =
         [true] in einem älteren Term endet
        *[false] kürzer ist
     }
-failover-defeat-outvoted = auch { $node } kandidierte, aber die Stimmen waren schon vergeben
+failover-defeat-outvoted = ein Rivale hatte die Stimmen schon vor { $nodes } geholt
 failover-defeat-split = { $rivals } teilten sich die Stimmen, sodass niemand { $needed } bekam
 failover-defeat-preempted = { $node } wurde überholt ({ $term_word } zu niedrig)
 failover-defeat-refused = { $node } bekam von { $voters } eine Absage: { $reason }
 failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
 failover-defeat-unseated = { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
-failover-defeat-no-quorum = { $node } erreichte nur { $reached } der { $needed } nötigen Stimmberechtigten
+failover-defeat-no-quorum =
+    { $nodes } { $count ->
+        [one] erreichte
+       *[other] erreichten je
+    } nur { $reached } der { $needed } nötigen Stimmberechtigten
 failover-obstacle-none-running =
     kein Knoten { $past ->
         [true] lief
@@ -308,7 +317,7 @@ failover-head-higher-id = Seine höhere ID entschied zwischen zwei gleichen Ball
 failover-choice-votes = { $head }, und er bekam die Mehrheit: { $count } von { $total } { $unit }.
 failover-choice-epoch = Seine Historie war die neueste: Epoche { $own } gegenüber { $other } bei { $rival }.
 failover-choice-zxid = Seine letzte Transaktion war die neueste: zxid { $own } gegenüber { $other } bei { $rival }.
-failover-choice-server-id = Kein Log war neuer als seines, also entschied seine höhere Server-ID.
+failover-choice-server-id = Die Server stimmen für das neueste Log: Er lag gleichauf mit { $rival } und hatte die höhere ID.
 failover-choice-highest-id =
     { $higher ->
         [0] Er hat die höchste ID.
@@ -316,7 +325,11 @@ failover-choice-highest-id =
     }
 failover-choice-discovered = Er hatte den höchsten Rang unter den Knoten, die auf eine Ping-Runde antworteten.
 failover-choice-standby = Er war als Erster an der Reihe und ernannte sich selbst, ohne zu fragen.
-failover-choice-queue = Sein Znode hatte die niedrigste Sequenznummer ({ $sequence }).
+failover-choice-queue =
+    { $was_notified ->
+        [true] Sein Watch auf den Vorgänger löste aus, und sein Znode (#{ $sequence }) war nun der niedrigste.
+       *[false] Sein Znode hatte die niedrigste Sequenznummer ({ $sequence }).
+    }
 failover-choice-kept-session = Er verband sich neu, bevor seine Session ablief.
 failover-choice-acquired =
     Seine Anfrage nach { $service ->
@@ -339,6 +352,7 @@ failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-
 failover-choice-priority = Er hatte so viele Daten wie { $rival } und eine höhere failover_priority.
 failover-choice-first-of-equals = Kein Rivale hatte mehr Daten, und er gewann das Rennen um den Leader-Key.
 failover-choice-unstated = Er erklärte sich zum Leader.
+failover-choice-first-to-notice = Er fragte die Lease als Erster nach Ablauf seines eigenen Countdowns ab.
 failover-passed-over =
     { $reason ->
         [nofailover] { $node } hatte mehr Daten, trägt aber nofailover.
@@ -407,20 +421,10 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
 failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
 failover-cost-other-winners = der Sieg wurde auch von { $nodes } beansprucht
-failover-cost-late-outage = Während { $time } des Failovers arbeitete kein Leader.
+failover-cost-late-outage = Während { $time } von { $total } arbeitete kein Leader.
 
 ## Where the time went
 
-failover-phase-still-leading = Alter Leader noch aktiv
-failover-phase-unnoticed = Unbemerkt
-failover-phase-expiry = Warten auf Ablauf
-failover-phase-timeout = Warten auf Timeout
-failover-phase-blocked = Blockiert
-failover-phase-failed = Fehlversuch
-failover-phase-retry = Erneutes Warten
-failover-phase-takeover = Übernahme
-failover-phase-election = Wahl
-failover-phase-synchronization = Log-Abgleich
 failover-phase-short =
     { $phase ->
         [still_leading] Noch aktiv
@@ -431,6 +435,23 @@ failover-phase-short =
         [synchronization] Abgleich
        *[other] Warten
     }
-failover-phase-unanswered = Warten auf stumme Knoten
+failover-phase =
+    { $phase ->
+        [still_leading] Alter Leader noch aktiv
+        [expiry] Warten auf Ablauf
+        [timeout] Warten auf Timeout
+        [startup] Start
+        [poll] Bis zur nächsten Abfrage
+        [blocked] Blockiert
+        [failed_attempt] Fehlversuch
+        [retry] Erneutes Warten
+        [notification] Watch-Nachricht
+        [unanswered] Warten auf { $nodes }
+        [finalization] Warten auf Stimmen
+        [synchronization] Log-Abgleich
+        [takeover] Übernahme
+        [election] Wahl
+       *[detection] Noch unbemerkt
+    }
 failover-lingering = { $node } hält sich noch für den Leader
-failover-lingering-short = auch { $node }
+failover-lingering-short = { $node }, veraltet

@@ -139,3 +139,4 @@ ring-without-no_starting_over = Die Teilnehmer starten eine ergebnislose Wahl ni
 ring-for-no_starting_over = Eine ergebnislose Wahl wird wiederholt.
 ring-failover-progress = Die höchste ID wird weitergereicht, bis sie zu ihrem Besitzer zurückkehrt.
 ring-failover-highest_id = Seine ID war die höchste, die um den Ring lief.
+ring-headline-runs = Der Ring überspringt stumme Knoten, aber erst ein Timeout startet eine Wahl: der von { $node } in { $span }.

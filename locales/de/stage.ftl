@@ -252,7 +252,11 @@ stage-note-synchronous = Sync-Standby
 stage-note-synchronous-short = sync
 stage-note-over-limit = über dem Limit
 stage-note-priority = Priorität { $priority }
-stage-note-queued = { $count } in der Queue
+stage-note-queued =
+    { $count } ungelesene { $count ->
+        [one] Nachricht
+       *[other] Nachrichten
+    }
 stage-note-stale = hält sich für den Leader
 stage-note-stale-short = alter Leader
 stage-note-stale-shortest = veraltet
@@ -609,3 +613,8 @@ number-word-9 = Neun
 action-refused = Die Aktion hatte keine Wirkung: { $reason }.
 action-refused-by = Die Aktion hatte bei { $node } keine Wirkung: { $reason }.
 stage-side-nodes = { $count } Knoten
+stage-note-queued-short = { $count } ungelesen
+stage-lease-partly-expired = Für { $count } von { $total } abgelaufen
+stage-note-lease-left = wartet { $time }
+stage-note-lease-over = darf übernehmen
+stage-note-lease-over-short = bereit

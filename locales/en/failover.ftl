@@ -94,6 +94,7 @@ failover-problem-unanswered = { $leader } got no answer in time, because { $why 
 failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
 failover-problem-unknown = { $leader } was running and connected at the time.
 failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
+failover-gave-up = It stepped down on its own { $time } later.
 failover-silence-cut = a link was cut
 failover-silence-stopped = { $node } wasn't running
 failover-silence-lost =
@@ -110,7 +111,6 @@ failover-noticed = { $node } noticed after { $time }
 failover-went-first = { $node } acted after { $time }
 failover-reacted = { $node } reacted first
 failover-acted = { $node } didn't wait for a timeout
-failover-unnoticed = Not noticed yet
 failover-means-first-timeout = Its timer ran out before it heard from a leader.
 failover-means-timeout =
     { $has_connection ->
@@ -126,17 +126,20 @@ failover-means-ordered = It was told to act at once.
 failover-means-stepped-down = It stepped down: { $reason }.
 failover-means-expired =
     { $service ->
-        [queue] { $leader }'s session expired, at least { $timeout } after its last heartbeat, which deleted its znode.
-        [partition] { $leader }'s session expired, { $timeout } after its last heartbeat.
-        [database] The leader key expired, { $timeout } after its last renewal.
-       *[lock] The lease expired, { $timeout } after its last renewal.
+        [database] The leader key expired after { $timeout } without a renewal
+        [lock] The lease expired after { $timeout } without a renewal
+        [queue] It ended { $leader }'s session and deleted its znode after { $timeout } of silence
+       *[partition] It ended { $leader }'s session after { $timeout } of silence
+    }{ $began_earlier ->
+        [true] , { $before } of them before the fault.
+       *[false] .
     }
 failover-means-old-session =
     { $service ->
         [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
        *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
     }
-failover-means-lapsed = Each node times the lease itself, and this one had seen no renewal for { $timeout }.
+failover-means-lapsed = It had seen no renewal for { $timeout }, so its next check found the lease expired.
 failover-means-vacant =
     { $service ->
         [queue] { $leader }'s znode was deleted, so no session had to expire.
@@ -149,10 +152,12 @@ failover-means-electing = An election from before the fault was still going on.
 failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->
-        [lock] Another node has to find that { $leader }'s { $timeout } lease has ended.
+        [lock] { $leader }'s { $timeout } lease has to end first.
         [database] { $leader }'s { $timeout } leader key has to expire or be released first.
        *[other] { $leader }'s { $timeout } session has to end first.
     }
+failover-awaits-lapse = Each standby counts down { $timeout } from when it last saw the lease renewed.
+failover-awaits-silence = { $leader }'s last messages are still on their way to the followers.
 
 ## What failed, and what is missing
 
@@ -205,13 +210,17 @@ failover-defeat-stale-log =
         [true] ends in an older term
        *[false] is shorter
     }
-failover-defeat-outvoted = { $node } asked too, but a rival had already taken the votes
+failover-defeat-outvoted = { $nodes } asked too, but a rival had already taken the votes
 failover-defeat-split = { $rivals } split the vote, so no candidate got { $needed }
 failover-defeat-preempted = a higher { $term_word } overtook { $node }'s
 failover-defeat-refused = { $voters } refused { $node }: { $reason }
 failover-defeat-unfinished = { $node } gave up waiting for a result
 failover-defeat-unseated = { $node } won, but a rival's higher { $term_word } unseated it
-failover-defeat-no-quorum = { $node } could reach only { $reached } of the { $needed } voters that it needed
+failover-defeat-no-quorum =
+    { $nodes } could { $count ->
+        [one] reach
+       *[other] each reach
+    } only { $reached } of the { $needed } voters needed
 failover-obstacle-none-running =
     no node { $past ->
         [true] was
@@ -308,7 +317,7 @@ failover-head-higher-id = Its higher ID broke a tie between two ballots
 failover-choice-votes = { $head }, and it got a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
-failover-choice-server-id = No log was newer than its own, so its higher server ID decided.
+failover-choice-server-id = The servers vote for the newest log: it tied with { $rival }, and had the higher ID.
 failover-choice-highest-id =
     { $higher ->
         [0] It has the highest ID.
@@ -316,7 +325,11 @@ failover-choice-highest-id =
     }
 failover-choice-discovered = It ranked highest among the nodes that answered a round of pings.
 failover-choice-standby = It was first in line, and appointed itself without asking any other node.
-failover-choice-queue = Its znode had the lowest sequence number ({ $sequence }).
+failover-choice-queue =
+    { $was_notified ->
+        [true] Its watch on the znode ahead fired, and its own (#{ $sequence }) was now the lowest.
+       *[false] Its znode had the lowest sequence number ({ $sequence }).
+    }
 failover-choice-kept-session = It reconnected before its session expired.
 failover-choice-acquired =
     Its request for the { $service ->
@@ -339,6 +352,7 @@ failover-choice-most-wal = It had the most data: { $lead } more of the write-ahe
 failover-choice-priority = It had as much data as { $rival }, and a higher failover_priority.
 failover-choice-first-of-equals = No rival had more data, and it won the race for the leader key.
 failover-choice-unstated = It declared itself the leader.
+failover-choice-first-to-notice = It was the first to check the lease after its own countdown had ended.
 failover-passed-over =
     { $reason ->
         [nofailover] { $node } had more data but is tagged nofailover.
@@ -407,20 +421,10 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
 failover-cost-other-winners = { $nodes } missed the result and claimed the win too
-failover-cost-late-outage = No leader worked for { $time } of the failover.
+failover-cost-late-outage = No leader worked for { $time } of the { $total }.
 
 ## Where the time went
 
-failover-phase-still-leading = Old leader still active
-failover-phase-unnoticed = Unnoticed
-failover-phase-expiry = Waiting for expiry
-failover-phase-timeout = Waiting for a timeout
-failover-phase-blocked = Blocked
-failover-phase-failed = Failed attempt
-failover-phase-retry = Waiting again
-failover-phase-takeover = Takeover
-failover-phase-election = Election
-failover-phase-synchronization = Syncing logs
 failover-phase-short =
     { $phase ->
         [still_leading] Still active
@@ -431,6 +435,23 @@ failover-phase-short =
         [synchronization] Sync
        *[other] Waiting
     }
-failover-phase-unanswered = Waiting for silent nodes
+failover-phase =
+    { $phase ->
+        [still_leading] Old leader still active
+        [expiry] Waiting for expiry
+        [timeout] Waiting for a timeout
+        [startup] Starting up
+        [poll] Until its next check
+        [blocked] Blocked
+        [failed_attempt] Failed attempt
+        [retry] Waiting again
+        [notification] Watch notification
+        [unanswered] Waiting for { $nodes }
+        [finalization] Wait for late votes
+        [synchronization] Syncing logs
+        [takeover] Takeover
+        [election] Election
+       *[detection] Not noticed yet
+    }
 failover-lingering = { $node } still thinks it leads
-failover-lingering-short = { $node } too
+failover-lingering-short = { $node }, stale

@@ -139,3 +139,4 @@ ring-without-no_starting_over = Participants do not restart an election that pro
 ring-for-no_starting_over = An election that produces no leader is retried.
 ring-failover-progress = The highest ID is passed on until it returns to its owner.
 ring-failover-highest_id = Its ID was the highest to go around the ring.
+ring-headline-runs = The ring skips silent nodes, but only a timeout starts an election: { $node }'s is next, in { $span }.

@@ -259,7 +259,11 @@ stage-note-synchronous = sync standby
 stage-note-synchronous-short = sync
 stage-note-over-limit = over the limit
 stage-note-priority = priority { $priority }
-stage-note-queued = { $count } queued
+stage-note-queued =
+    { $count } unread { $count ->
+        [one] message
+       *[other] messages
+    }
 stage-note-stale = still thinks it leads
 stage-note-stale-short = stale leader
 stage-note-stale-shortest = stale
@@ -639,3 +643,8 @@ stage-side-nodes =
         [one] 1 node
        *[other] { $count } nodes
     }
+stage-note-queued-short = { $count } unread
+stage-lease-partly-expired = Expired for { $count } of { $total } standbys
+stage-note-lease-left = waits { $time }
+stage-note-lease-over = may take over
+stage-note-lease-over-short = ready

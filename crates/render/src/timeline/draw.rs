@@ -59,8 +59,9 @@ impl LaneSource for TimelineScene<'_> {
         let term = span.term.map_or_else(String::new, |term| self.words.term(term));
         // The slim timeline has no lane labels, so the bar must name the leader.
         if self.layout.slim {
-            let leader = self.sim.topology().process_at(row);
-            return [with_names(self.sim, self.words.describe_leader(leader, span.term)), term];
+            let name = with_names(self.sim, self.sim.topology().process_at(row).to_string());
+            let has_term = !term.is_empty() && self.sim.replication().is_none();
+            return [if has_term { format!("{name}, {term}") } else { name.clone() }, name];
         }
         let title =
             role_title(self.words, &RoleState { role: span.role, label_id: span.title, ..RoleState::default() });

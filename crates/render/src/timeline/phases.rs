@@ -13,11 +13,11 @@ use conclave_text::failover::{describe_phase, phase_name};
 use conclave_text::{format_duration, printed_span, t, with_names};
 
 /// The share of the track that the latest failover gets at least.
-const FAILOVER_SHARE: f64 = 0.62;
+const FAILOVER_SHARE: f64 = 0.68;
 /// The share that the time before it and the time after it each keep at least.
-const MIN_SIDE_SHARE: f64 = 0.14;
-/// The width that a phase needs for its label.
-const MIN_PHASE_REM: f64 = 5.5;
+const MIN_SIDE_SHARE: f64 = 0.12;
+/// The most that is divided by the width of the labels. The rest is divided by time.
+const MAX_LABEL_SHARE: f64 = 0.56;
 /// A narrower track has no room for labels, and keeps an even scale.
 const MIN_TRACK_REM: f64 = 18.0;
 const LABEL_REM: f64 = 0.75;
@@ -42,16 +42,27 @@ pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros,
     if period.until.is_none() {
         knots.push((until, share + FAILOVER_SHARE));
     } else {
-        let count = played.phases.len() as f64;
-        let least = (MIN_PHASE_REM / track_rem).min(0.8 * FAILOVER_SHARE / count);
+        let needed: f64 = played.phases.iter().map(label_rem).sum();
+        let share_per_rem = (1.0 / track_rem).min(MAX_LABEL_SHARE / needed);
+        let spare = FAILOVER_SHARE - needed * share_per_rem;
         for phase in &played.phases {
-            share += least + (FAILOVER_SHARE - count * least) * (phase.until - phase.from) as f64 / (until - from);
+            share += label_rem(phase) * share_per_rem + spare * (phase.until - phase.from) as f64 / (until - from);
             knots.push((phase.until as f64, share));
         }
     }
     knots.push((length, 1.0));
     knots.dedup();
     knots
+}
+
+/// The width that a phase needs for its label.
+fn label_rem(phase: &Phase) -> f64 {
+    match phase.kind {
+        PhaseKind::Election | PhaseKind::Blocked => 4.0,
+        PhaseKind::FailedAttempt | PhaseKind::Retry | PhaseKind::Synchronization => 5.5,
+        PhaseKind::Unanswered(nodes) if nodes.len() > 1 => 9.5,
+        _ => 7.5,
+    }
 }
 
 /// Draws the phases over the leaders' bars in `list`.
@@ -94,11 +105,15 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
         .as_ref()
         .and_then(|win| scene.index.lanes.within(scene.sim.topology().slot(win.node), win.mark.at, win.mark.at).last());
     let (color, opacity) = match phase.kind {
-        PhaseKind::Election | PhaseKind::Unanswered | PhaseKind::Synchronization => {
+        PhaseKind::Election
+        | PhaseKind::Unanswered(_)
+        | PhaseKind::Notification
+        | PhaseKind::Finalization
+        | PhaseKind::Synchronization => {
             (Color::for_term(winner.and_then(|span| span.term.or(span.tenure)).map(|term| term.number)), 30)
         }
         PhaseKind::FailedAttempt | PhaseKind::Blocked => (Color::Muted, 40),
-        PhaseKind::StillLeading | PhaseKind::Detection | PhaseKind::Retry => (Color::Muted, 18),
+        PhaseKind::StillLeading | PhaseKind::Detection | PhaseKind::Poll | PhaseKind::Retry => (Color::Muted, 18),
     };
     for (color, opacity, inset) in [(Color::Sheet, 100, 0.0), (color, opacity, (width / 4.0).min(1.0))] {
         let mut block = PathBuilder::default();
@@ -106,7 +121,7 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
         list.path(color, Paint::Fill, opacity, block);
     }
     let duration = format_duration(printed_span(phase.from, phase.until));
-    let name = phase_name(scene.sim, failover, phase.kind).to_owned();
+    let name = phase_name(scene.sim, failover, phase.kind);
     let short_name = t!("failover-phase-short", phase = phase.kind.id());
     let versions = [
         vec![describe_phase(scene.sim, failover, phase)],

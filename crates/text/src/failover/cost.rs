@@ -93,7 +93,7 @@ impl Teller<'_> {
         // Round as the phases do, so that the printed figures add up.
         let time = format_duration(outage.map(|phase| printed_span(phase.from, phase.until)).sum());
         if phases.first().is_some_and(|phase| phase.kind == PhaseKind::StillLeading) {
-            Some(t!("failover-cost-late-outage", time))
+            Some(t!("failover-cost-late-outage", time, total = self.time_until(ended)))
         } else if cost.outage > 0 {
             Some(t!("failover-cost-outage", time, has_quorums = self.sim.has_node_quorums()))
         } else {
@@ -111,12 +111,8 @@ impl Teller<'_> {
         if cost.ended_overlap.is_some() {
             return self.describe_overlap(cost).filter(|_| cost.outage > 0);
         }
-        let leader = cost.lingering.map(|old| old.process).or(self.failover.previous)?;
-        let reason = cost.step_down.map(|step_down| describe_cause(self.words, self.sim, step_down.cause));
-        let Some(tenure) = cost.lingering else {
-            let is_told = self.failover.detection.is_some_and(|detection| detection.process == leader);
-            return reason.filter(|_| !is_told).map(|reason| t!("headline-stepped-down", node = leader, reason));
-        };
+        let tenure = cost.lingering?;
+        let leader = tenure.process;
         let Some(until) = tenure.until else {
             let state = match self.sim.node(leader) {
                 node if !node.is_working() => "paused",
@@ -127,6 +123,11 @@ impl Teller<'_> {
             return Some(t!("failover-cost-lingers", leader, state));
         };
         let time = format_duration(printed_span(self.failover.win.as_ref()?.mark.at, until));
-        reason.map(|reason| t!("failover-cost-lingered", leader, time, reason))
+        Some(t!(
+            "failover-cost-lingered",
+            leader,
+            time,
+            reason = describe_cause(self.words, self.sim, cost.step_down?.cause)
+        ))
     }
 }

@@ -1,11 +1,11 @@
 //! The row that says who noticed, or which countdown the cluster is waiting for.
 
-use super::{Row, RowKind, Teller};
-use crate::formatting::format_duration;
+use super::{Row, RowKind, Teller, phase_name};
+use crate::formatting::{format_duration, printed_span};
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Detection, Means, Problem};
+use conclave_engine::sim::facts::failovers::{Detection, Means, PhaseKind, Problem};
 
 impl Teller<'_> {
     pub(super) fn detection(&self) -> Option<Row> {
@@ -44,7 +44,11 @@ impl Teller<'_> {
             Means::SteppedDown(cause) => {
                 t!("failover-means-stepped-down", reason = describe_cause(self.words, self.sim, cause))
             }
-            Means::Expired(_) => t!("failover-means-expired", service, leader, timeout),
+            Means::Expired(length) => {
+                let before = length.saturating_sub(printed_span(self.failover.began.at, detection.mark.at));
+                let began_earlier = (1..length).contains(&before);
+                t!("failover-means-expired", service, leader, timeout, began_earlier, before = format_duration(before))
+            }
             Means::OldSessionExpired(_) => t!("failover-means-old-session", service, leader, timeout),
             Means::LeaseLapsed(_) => t!("failover-means-lapsed", timeout),
             Means::Vacant => t!("failover-means-vacant", service, leader),
@@ -62,16 +66,21 @@ impl Teller<'_> {
         let text = match failover.cause.problem {
             Problem::Rival(_) => t!("failover-awaits-heartbeat").into(),
             Problem::Startup => self.next_timeout(),
+            _ if self.sim.nodes().any(|node| self.sim.inspect(node.id()).leader_expiry.is_some()) => {
+                t!("failover-awaits-lapse", timeout)
+            }
             _ if self.sim.has_service() => {
                 t!("failover-awaits-expiry", service = self.service, leader = self.old_leader(), timeout)
             }
+            _ if self.sim.facts().has_late_heartbeats(failover) => {
+                t!("failover-awaits-silence", leader = self.old_leader())
+            }
             _ => self.next_timeout(),
         };
-        Some(Row::new(RowKind::Detection, None, t!("failover-unnoticed").into(), vec![text]))
+        Some(Row::new(RowKind::Detection, None, phase_name(self.sim, failover, PhaseKind::Detection), vec![text]))
     }
 
-    /// Says whose timer runs out next. Once there has been a leader, the wording is conditional, because a heartbeat
-    /// may be in flight.
+    /// Says whose timer runs out next.
     pub(super) fn next_timeout(&self) -> String {
         if self.sim.now() < self.words.last_scripted_timeout {
             return t!("headline-scripted-timeout").into();

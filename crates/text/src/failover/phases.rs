@@ -1,9 +1,10 @@
 //! Names the phases of a failover.
 
-use crate::formatting::{format_duration, printed_span};
+use crate::formatting::{format_duration, format_node_set, printed_span};
+use crate::names::with_names;
 use crate::t;
 use conclave_engine::sim::Simulation;
-use conclave_engine::sim::facts::failovers::{Failover, Phase, PhaseKind};
+use conclave_engine::sim::facts::failovers::{Failover, Phase, PhaseKind, Problem};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TimeSpent {
@@ -24,19 +25,21 @@ pub fn describe_phase(sim: &dyn Simulation, failover: &Failover, phase: Phase) -
     format!("{}: {}", phase_name(sim, failover, phase.kind), format_duration(printed_span(phase.from, phase.until)))
 }
 
-pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) -> &'static str {
-    let has_timeout = failover.detection.is_some_and(|detection| detection.means.timeout().is_some());
-    match kind {
-        PhaseKind::StillLeading => t!("failover-phase-still-leading"),
-        PhaseKind::Detection if !has_timeout => t!("failover-phase-unnoticed"),
-        PhaseKind::Detection if sim.has_service() => t!("failover-phase-expiry"),
-        PhaseKind::Detection => t!("failover-phase-timeout"),
-        PhaseKind::Blocked => t!("failover-phase-blocked"),
-        PhaseKind::FailedAttempt => t!("failover-phase-failed"),
-        PhaseKind::Unanswered => t!("failover-phase-unanswered"),
-        PhaseKind::Retry => t!("failover-phase-retry"),
-        PhaseKind::Election if sim.has_service() => t!("failover-phase-takeover"),
-        PhaseKind::Election => t!("failover-phase-election"),
-        PhaseKind::Synchronization => t!("failover-phase-synchronization"),
-    }
+pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) -> String {
+    let has_timeout = match failover.detection {
+        Some(detection) => detection.means.timeout().is_some(),
+        None => {
+            failover.win.is_none()
+                && !matches!(failover.cause.problem, Problem::Startup | Problem::Rival(_) | Problem::Handover)
+        }
+    };
+    let phase = match kind {
+        PhaseKind::Detection if has_timeout && sim.has_service() => "expiry",
+        PhaseKind::Detection if has_timeout => "timeout",
+        PhaseKind::Detection if failover.previous.is_none() => "startup",
+        PhaseKind::Election if sim.has_service() => "takeover",
+        _ => kind.id(),
+    };
+    let nodes = if let PhaseKind::Unanswered(nodes) = kind { format_node_set(nodes) } else { String::new() };
+    with_names(sim, t!("failover-phase", phase, nodes))
 }

@@ -5,7 +5,7 @@ use crate::formatting::{format_duration, format_node_set, printed_span};
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::sim::facts::failovers::{Attempt, Defeat, Faults, Mark, Obstacle, Stall};
-use conclave_engine::sim::{Fault, Initiator, QuorumKind, sort_by_key};
+use conclave_engine::sim::{Fault, Initiator, NodeSet, QuorumKind, sort_by_key};
 
 impl Teller<'_> {
     pub(super) fn setbacks(&self) -> Option<Row> {
@@ -56,7 +56,7 @@ impl Teller<'_> {
         for by_node in [false, true] {
             for &(attempt, _, defeat) in defeats {
                 let is_alike = |(other, kind): &(&Attempt, Defeat)| {
-                    kind.id() == defeat.id() && (!by_node || other.node == attempt.node)
+                    kind.id() == defeat.id() && (!by_node || self.losers(other, *kind).contains(attempt.node))
                 };
                 if !told.iter().any(is_alike) {
                     let faults =
@@ -70,8 +70,16 @@ impl Teller<'_> {
         sentences
     }
 
+    /// The nodes that one sentence about this defeat covers.
+    fn losers(&self, attempt: &Attempt, defeat: Defeat) -> NodeSet {
+        let is_shared = matches!(defeat, Defeat::NoQuorum(_) | Defeat::Outvoted);
+        let alike = self.failover.defeats().filter(|&(_, _, kind)| is_shared && kind == defeat);
+        alike.map(|(other, ..)| other.node).chain([attempt.node]).collect()
+    }
+
     fn describe_defeat(&self, attempt: &Attempt, defeat: Defeat, faults: &Faults) -> String {
         let node = attempt.node;
+        let losers = self.losers(attempt, defeat);
         let needed = attempt.needed;
         let unit = self.unit(attempt.asks_for);
         let drop = attempt.faults.all().iter().find(|fault| matches!(fault.action.fault, Fault::Drop(_)));
@@ -92,12 +100,14 @@ impl Teller<'_> {
                 in_term = self.words.in_term(attempt.term),
                 service = self.service
             ),
-            Defeat::NoQuorum(reached) => t!("failover-defeat-no-quorum", node, reached, needed),
+            Defeat::NoQuorum(reached) => {
+                t!("failover-defeat-no-quorum", nodes = format_node_set(losers), count = losers.len(), reached, needed)
+            }
             Defeat::OldSession => return t!("failover-defeat-old-session", node),
             Defeat::StaleLog { voters, by_term } => {
                 t!("failover-defeat-stale-log", node, voters = format_node_set(voters), by_term)
             }
-            Defeat::Outvoted => t!("failover-defeat-outvoted", node),
+            Defeat::Outvoted => t!("failover-defeat-outvoted", nodes = format_node_set(losers)),
             Defeat::SplitVote(rivals) => t!("failover-defeat-split", rivals = format_node_set(rivals), needed),
             Defeat::Preempted => t!("failover-defeat-preempted", node, term_word = self.words.term_word()),
             Defeat::Refused(voters, reason) => {

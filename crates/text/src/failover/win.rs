@@ -5,7 +5,7 @@ use crate::formatting::{format_bytes, format_list, format_node_set, format_zxid}
 use crate::inspector::joint_tally;
 use crate::t;
 use conclave_engine::sim::NodeSet;
-use conclave_engine::sim::facts::failovers::{Absence, Choice, Head, Win};
+use conclave_engine::sim::facts::failovers::{Absence, Choice, Head, Means, PhaseKind, Win};
 
 impl Teller<'_> {
     pub(super) fn win(&self) -> Option<Row> {
@@ -50,15 +50,26 @@ impl Teller<'_> {
                     other = format_zxid(&runner_up)
                 )
             }
-            Choice::Rank { .. } => t!("failover-choice-server-id").into(),
+            Choice::Rank { runner_up, .. } => t!("failover-choice-server-id", rival = runner_up.server),
             Choice::HighestId(higher) if !higher.is_empty() && !self.failover.is_reunion() => {
                 self.words.name("failover", "highest_id")
             }
             Choice::HighestId(higher) => t!("failover-choice-highest-id", higher = higher.len()),
             Choice::Discovered => t!("failover-choice-discovered").into(),
             Choice::Standby => t!("failover-choice-standby").into(),
-            Choice::FirstInQueue(sequence) => t!("failover-choice-queue", sequence),
+            Choice::FirstInQueue(sequence) => {
+                let was_notified = self.failover.waits.iter().any(|wait| wait.kind == PhaseKind::Notification);
+                t!("failover-choice-queue", sequence, was_notified)
+            }
             Choice::KeptSession => t!("failover-choice-kept-session").into(),
+            Choice::FirstToAcquire
+                if self
+                    .failover
+                    .detection
+                    .is_some_and(|it| it.process == win.node && matches!(it.means, Means::LeaseLapsed(_))) =>
+            {
+                t!("failover-choice-first-to-notice").into()
+            }
             Choice::FirstToAcquire => t!("failover-choice-acquired", service = self.service),
             Choice::OutwaitedOwnLease => t!("failover-choice-own-lease").into(),
             Choice::Appointed(..) => t!("failover-choice-appointed", rule = win.choice.id()),

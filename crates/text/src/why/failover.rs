@@ -6,6 +6,7 @@ use crate::failover::{Row, RowKind, tell};
 use crate::headline::cluster_notes;
 use crate::lookup::Words;
 use crate::t;
+use conclave_engine::sim::facts::StepDown;
 use conclave_engine::sim::facts::failovers::{Failover, Faults, Mark};
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{Event, EventId, EventKind, LossReason, Role, Simulation, sort_by_key};
@@ -41,7 +42,11 @@ pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover)
 impl Explainer<'_> {
     fn expand(&mut self, failover: &Failover, row: &Row) {
         match (row.kind, row.mark) {
-            (RowKind::Cause, _) => self.add_faults(&failover.cause.faults),
+            (RowKind::Cause, _) => {
+                self.add_faults(&failover.cause.faults);
+                let cost = self.sim.facts().cost(failover);
+                self.add_step_down(cost.step_down.filter(|_| cost.lingering.is_none()));
+            }
             (RowKind::Detection, Some(mark)) => {
                 self.add_step(mark);
                 self.trace_causes(Some(mark.event));
@@ -67,6 +72,12 @@ impl Explainer<'_> {
             self.events_between(mark.event, EventId::MAX).take_while(|event| !event.starts_step && event.at == mark.at);
         rest.filter(|event| matches!(event.kind, EventKind::Note(_) | EventKind::RoleChanged(_)))
             .for_each(|event| self.add_event(event.id));
+    }
+
+    fn add_step_down(&mut self, step_down: Option<StepDown>) {
+        let Some(step_down) = step_down else { return };
+        let mut step = self.events_between(step_down.step, EventId::MAX).take_while(|event| event.at == step_down.at);
+        self.add_if_found(step.find(|event| matches!(event.kind, EventKind::RoleChanged(_))));
     }
 
     fn expand_setbacks(&mut self, failover: &Failover, kind: RowKind) {
@@ -124,9 +135,7 @@ impl Explainer<'_> {
                     .find(|event| matches!(event.kind, EventKind::WriteLost { .. })),
             );
         }
-        if let Some(step_down) = cost.step_down {
-            self.add_step(Mark { at: step_down.at, event: step_down.step });
-        }
+        self.add_step_down(cost.step_down);
         if let Some((old, leader)) = cost.lingering.filter(|old| old.until.is_none()).zip(failover.winner()) {
             self.add_note_citing(RuleTopic::StayingLeader, t!("why-unaware-of-new-leader", node = old.process, leader));
         }

@@ -5,6 +5,7 @@ mod failover {
     mod helpers;
     mod replay;
     mod services;
+    mod waits;
 }
 mod glossary;
 mod headline;

@@ -1,13 +1,15 @@
 //! How Bully and its variants choose a coordinator, for the account of a failover.
 
 use super::settings::BullySettings;
-use crate::sim::facts::Step;
-use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, Signal};
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal};
 use crate::sim::{ProcessId, Simulation, Value, field_by_id};
 
 pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
     let mut rules = FailoverRules {
-        signal,
+        signal: |sim, step| step.is_timer(sim, "coordinator").then_some(Signal::Restarted),
+        wait: |sim, step, _, silent| {
+            step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
+        },
         choice: |sim, _, node| Some(Choice::by_id(sim, node)),
         obstacle,
         ..FailoverRules::without_votes(settings.silence_timeout, &["silence"])
@@ -18,14 +20,6 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
         rules.choice = |_, _, _| Some(Choice::Discovered);
     }
     rules
-}
-
-fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
-    if step.is_timer(sim, "answer") {
-        Some(Signal::Unanswered)
-    } else {
-        step.is_timer(sim, "coordinator").then_some(Signal::Restarted)
-    }
 }
 
 fn obstacle(sim: &dyn Simulation, _: &Failover) -> Option<Obstacle> {

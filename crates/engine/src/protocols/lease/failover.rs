@@ -2,25 +2,22 @@
 
 use super::settings::LeaseSettings;
 use crate::sim::facts::Step;
-use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Means, Obstacle, Signal};
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Means, Obstacle, PhaseKind, Signal, Wait};
 use crate::sim::{
-    CoordinationState, DatabaseReplica, Exclusion, Note, ProcessId, Promotion, Replication, Simulation, Value,
-    field_by_id,
+    CoordinationState, DatabaseReplica, Exclusion, Micros, NodeSet, Note, ProcessId, Promotion, Replication,
+    Simulation, Value, field_by_id,
 };
 
 pub(super) fn rules(settings: &LeaseSettings) -> FailoverRules {
     let ids = &["lease_duration", "renew_deadline", "retry_period", "ttl", "loop_wait", "retry_timeout", "session_ttl"];
     let base = FailoverRules::without_votes(settings.timing().lease_duration, ids);
-    FailoverRules { commits_alone: !settings.is_synchronous(), signal, choice, obstacle, ..base }
+    FailoverRules { commits_alone: !settings.is_synchronous(), signal, wait, choice, obstacle, ..base }
 }
 
 fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
     let duration = sim.failover_rules().timeout;
     if step.notes.iter().any(|note| matches!(note, Note::LeaseExpired { .. })) {
         return Some(Signal::Detected(Means::Expired(duration)));
-    }
-    if step.is_timer(sim, "status") && !sim.node(step.process?).is_leader() {
-        return Some(Signal::Unanswered);
     }
     // A candidate answers a record only if it finds that it may compete for the lease.
     let message = step.delivery?.message;
@@ -37,6 +34,21 @@ fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
         _ if inspection.leader_expiry.is_some() => Means::LeaseLapsed(duration),
         _ => Means::OwnLease,
     }))
+}
+
+fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, silent: NodeSet) -> Option<Wait> {
+    let node = step.process.filter(|&node| !sim.node(node).is_leader())?;
+    if step.is_timer(sim, "status") {
+        return Some((PhaseKind::Unanswered(silent), step.timer_set_at));
+    }
+    failover.detection.filter(|it| it.mark.at == sim.now() && it.process == node)?;
+    let (_, expired_at) = sim.inspect(node).leader_expiry?;
+    Some((PhaseKind::Poll, expired_at + lock_delay(sim)?))
+}
+
+fn lock_delay(sim: &dyn Simulation) -> Option<Micros> {
+    let key = field_by_id(sim.setting_fields(), "lock_delay")?.key;
+    if let Value::Duration(delay) = sim.setting(ProcessId::Server(1), key) { Some(delay) } else { None }
 }
 
 fn choice(sim: &dyn Simulation, failover: &Failover, node: ProcessId) -> Option<Choice> {
@@ -67,13 +79,11 @@ fn compare_replicas(promotion: &Promotion) -> Choice {
 }
 
 fn obstacle(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
-    let key = field_by_id(sim.setting_fields(), "lock_delay")?.key;
-    let service = ProcessId::Server(1);
-    if let (Value::Duration(delay), Some(detection)) = (sim.setting(service, key), failover.detection)
+    if let (Some(delay), Some(detection)) = (lock_delay(sim), failover.detection)
         && matches!(detection.means, Means::Expired(_))
         && sim.now() < detection.mark.at + delay
         // The service forgets the delay when it restarts.
-        && sim.node(service).started_at() < detection.mark.at
+        && sim.node(ProcessId::Server(1)).started_at() < detection.mark.at
     {
         return Some(Obstacle::LockDelay(delay));
     }

@@ -1,12 +1,15 @@
 //! How the ring chooses a leader, for the account of a failover.
 
 use super::settings::{Direction, RingSettings};
-use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, Signal};
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal};
 use crate::sim::{ProcessId, Role, Simulation};
 
 pub(super) fn rules(settings: &RingSettings) -> FailoverRules {
     FailoverRules {
         signal: |sim, step| step.is_timer(sim, "election").then_some(Signal::Restarted),
+        wait: |sim, step, _, silent| {
+            step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
+        },
         choice: |sim, _, node| Some(Choice::by_id(sim, node)),
         obstacle: if settings.direction == Direction::Ascending {
             |sim, failover| obstacle(sim, failover, 1)

@@ -2,13 +2,14 @@
 
 use super::settings::ZabSettings;
 use crate::sim::facts::Step;
-use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, Signal};
-use crate::sim::{Note, ProcessId, Simulation};
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal, Wait};
+use crate::sim::{NodeSet, Note, ProcessId, Simulation};
 
 pub(super) fn rules(settings: &ZabSettings) -> FailoverRules {
     FailoverRules {
         counts_votes: false,
         signal,
+        wait,
         obstacle,
         ..FailoverRules::voting(settings.sync_timeout(), &["tick_time"])
     }
@@ -23,6 +24,12 @@ fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
         Note::LeadershipAbandoned { .. } if !was_established(node) => Some(Signal::Restarted),
         _ => None,
     })
+}
+
+fn wait(sim: &dyn Simulation, step: &Step, _: &Failover, _: NodeSet) -> Option<Wait> {
+    let is_chosen = |note: &Note| matches!(*note, Note::VoteSettled { leader, .. } if Some(leader) == step.process);
+    (step.is_timer(sim, "settle") && step.notes.iter().any(is_chosen))
+        .then_some((PhaseKind::Finalization, step.timer_set_at))
 }
 
 /// Compares the winner of a vote with the best server that it beat.

@@ -122,10 +122,10 @@ fn a_stale_log_loses_and_is_overwritten() {
 
 #[test]
 fn zab_tells_a_closed_connection_from_a_silent_one() {
-    assert_tells(&play("zab", "at: 5s, crash: leader", 9), &["connection to N5 closed", "higher server ID"]);
+    assert_tells(&play("zab", "at: 5s, crash: leader", 9), &["connection to N5 closed", "had the higher ID"]);
     assert_tells(
         &play("zab", "at: 5s, isolate: leader", 9),
-        &["connection stayed open", "its timer ran out", "it lost its quorum"],
+        &["connection stayed open", "its timer ran out", "No write could commit"],
     );
     let script = "at: 3s, crash: 4; at: 4s, request: x=1; at: 5s, crash: 5; at: 5s, restart: 4";
     assert_tells(&play("zab", script, 9), &["N3 won", "N4"]);

@@ -138,6 +138,7 @@ fn no_leader_is_explained_by_the_pending_election_timeout() {
     let mut sim = raft_sim();
     let old = wait_for_leader(sim.as_mut());
     let crash = inject(sim.as_mut(), Fault::Crash(Target::Process(old)));
+    sim.run_until(sim.now() + 50_000);
     let explanation = ask(sim.as_ref(), "raft", Question::Failover);
     assert!(full_text(&explanation).contains("will start an election in "));
     assert!(links_to(&explanation, crash), "a step links to the leader's crash");

@@ -25,11 +25,12 @@ pub use injected_faults::{Faults, InjectedFault};
 pub use obstacle::{Obstacle, Stall};
 pub use phases::{Phase, PhaseKind};
 pub use rules::FailoverRules;
-pub(crate) use rules::Signal;
+pub(crate) use rules::{Signal, Wait};
 pub(in crate::sim) use tracker::FailoverTracker;
 
 use super::{Candidacy, Facts, Period};
-use crate::sim::{EventId, Micros, Node, ProcessId, Role, Simulation};
+use crate::sim::network::message::Shape;
+use crate::sim::{EventId, MessageRef, Micros, Node, ProcessId, Role, Simulation};
 use std::sync::Arc;
 
 /// The step in which something happened.
@@ -65,8 +66,8 @@ pub struct Failover {
     pub dropped_attempts: usize,
     /// When the winner was chosen, if it then had to bring its followers up to date before it could lead.
     pub chosen: Option<Mark>,
-    /// When a candidate gave up waiting for the nodes that didn't answer it.
-    pub unanswered: Option<Mark>,
+    /// The waits that the protocol prescribed, which may overlap.
+    pub waits: Vec<Phase>,
     pub win: Option<Win>,
     /// The other nodes that won the same election, in an algorithm without quorums.
     pub other_winners: Vec<OtherWinner>,
@@ -85,7 +86,7 @@ impl Failover {
             attempts: Vec::new(),
             dropped_attempts: 0,
             chosen: None,
-            unanswered: None,
+            waits: Vec::new(),
             win: None,
             other_winners: Vec::new(),
             ended: None,
@@ -189,6 +190,24 @@ impl<'a> Facts<'a> {
         let candidacy =
             self.candidacies().recent().last().filter(|one| one.asks_for.is_some() && one.term > win.term)?;
         attempts::can_still_win(self.sim, candidacy).then_some(candidacy)
+    }
+
+    /// Whether messages that the lost leader sent before the failover will still reset the timers of its followers.
+    pub fn has_late_heartbeats(self, failover: &Failover) -> bool {
+        let sim = self.sim;
+        let Some(leader) = failover.previous else { return false };
+        sim.messages_in_flight().any(|flight| {
+            let MessageRef { from, to, .. } = flight.message;
+            let is_late = if from == leader {
+                flight.sent_event < failover.began.event
+            } else {
+                // In a ring, the followers pass a heartbeat on.
+                !sim.has_terms()
+                    && flight.shape == Shape::Heartbeat
+                    && !sim.node(leader).connected_nodes().contains(from)
+            };
+            is_late && to.is_node() && obstacle::takes_part(sim, to) && sim.node(to).known_leader() == Some(leader)
+        })
     }
 
     /// When the next timer runs out on a node that could take over, and on which node.

@@ -2,7 +2,7 @@
 
 use super::{Failover, Mark};
 use crate::sim::facts::Facts;
-use crate::sim::{Micros, sort_by_key};
+use crate::sim::{Micros, NodeSet, sort_by_key};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Phase {
@@ -24,8 +24,14 @@ pub enum PhaseKind {
     Retry,
     /// The attempt that won or is in progress, until the cluster works again.
     Election,
-    /// The candidate waited for nodes that didn't answer.
-    Unanswered,
+    /// A candidate waited for these nodes, which didn't answer.
+    Unanswered(NodeSet),
+    /// The lease had run out, but the node that noticed had yet to check it.
+    Poll,
+    /// The watch notification was on its way to the next client.
+    Notification,
+    /// A quorum agreed, and waited in case a better vote arrived.
+    Finalization,
     /// The chosen node brought its followers up to date.
     Synchronization,
 }
@@ -40,7 +46,10 @@ impl PhaseKind {
             PhaseKind::FailedAttempt => "failed_attempt",
             PhaseKind::Retry => "retry",
             PhaseKind::Election => "election",
-            PhaseKind::Unanswered => "unanswered",
+            PhaseKind::Unanswered(_) => "unanswered",
+            PhaseKind::Poll => "poll",
+            PhaseKind::Notification => "notification",
+            PhaseKind::Finalization => "finalization",
             PhaseKind::Synchronization => "synchronization",
         }
     }
@@ -74,14 +83,23 @@ impl Facts<'_> {
         let mut phases: Vec<Phase> =
             times.windows(2).map(|pair| Phase { kind: kind_at(pair[0]), from: pair[0], until: pair[1] }).collect();
         join_equal(&mut phases);
+        // The moment in which a candidate gets ready to ask isn't worth a phase.
+        for index in 1..phases.len() {
+            let wait = phases[index];
+            let before = &mut phases[index - 1];
+            let is_brief = 4 * (before.until - before.from) < wait.until - wait.from;
+            if is_brief && matches!((before.kind, wait.kind), (PhaseKind::Election, PhaseKind::Unanswered(_))) {
+                before.kind = wait.kind;
+            }
+        }
         if phases.len() > MAX_PHASES {
             for index in 1..phases.len() - 1 {
                 if (phases[index].kind, phases[index + 1].kind) == (PhaseKind::Retry, PhaseKind::FailedAttempt) {
                     phases[index].kind = PhaseKind::FailedAttempt;
                 }
             }
-            join_equal(&mut phases);
         }
+        join_equal(&mut phases);
         phases
     }
 
@@ -106,6 +124,11 @@ impl Facts<'_> {
         for stall in &failover.stalls {
             add(PhaseKind::Blocked, stall.began.at, stall.ended.map_or(end, |mark| mark.at));
         }
+        // A wait in an attempt that failed is part of that attempt.
+        let last_defeat = failover.defeats().map(|(_, mark, _)| mark.at).max().unwrap_or(0);
+        for wait in &failover.waits {
+            add(wait.kind, wait.from.max(last_defeat), wait.until);
+        }
         add(PhaseKind::Detection, 0, failover.detection.map_or(end, |detection| detection.mark.at));
         add(PhaseKind::Synchronization, failover.chosen.map_or(end, |mark| mark.at), end);
         let counts_votes = failover.attempts.iter().any(|attempt| attempt.asks_for.is_some());
@@ -115,7 +138,6 @@ impl Facts<'_> {
             failover.election_start()
         };
         if let Some(start) = start.or(failover.win.as_ref().map(|win| win.mark)).filter(|_| !failover.is_recovery()) {
-            add(PhaseKind::Unanswered, start.at, failover.unanswered.map_or(0, |mark| mark.at));
             add(PhaseKind::Election, start.at, end);
         }
         for attempt in &failover.attempts {

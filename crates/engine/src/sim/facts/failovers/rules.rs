@@ -1,8 +1,8 @@
 //! The parts of a failover that differ between protocols.
 
-use super::{Choice, Failover, Means, Obstacle};
+use super::{Choice, Failover, Means, Obstacle, PhaseKind};
 use crate::sim::facts::Step;
-use crate::sim::{Micros, ProcessId, SECOND, Simulation};
+use crate::sim::{Micros, NodeSet, ProcessId, SECOND, Simulation};
 
 /// How a protocol detects a lost leader and chooses the next one. The default suits nodes that time out and vote.
 #[derive(Clone, Copy)]
@@ -21,6 +21,8 @@ pub struct FailoverRules {
     pub(crate) dismissal: fn(&dyn Simulation, &Step, ProcessId) -> Option<Means>,
     /// Why this node has just won, unless its votes or a [`Signal::Chose`] say so.
     pub(crate) choice: fn(&dyn Simulation, &Failover, ProcessId) -> Option<Choice>,
+    /// The wait that a node ends in the step. It is given the nodes that haven't answered its latest request.
+    pub(crate) wait: fn(&dyn Simulation, &Step, &Failover, NodeSet) -> Option<Wait>,
     /// Why no node can take over, although a quorum or the service is within reach.
     pub(crate) obstacle: fn(&dyn Simulation, &Failover) -> Option<Obstacle>,
 }
@@ -41,6 +43,7 @@ impl FailoverRules {
             signal: |_, _| None,
             dismissal: |_, _, _| None,
             choice: |_, _, _| None,
+            wait: |_, _, _, _| None,
             obstacle: |_, _| None,
         }
     }
@@ -51,6 +54,9 @@ impl FailoverRules {
     }
 }
 
+/// What a node has waited for, and since when.
+pub(crate) type Wait = (PhaseKind, Micros);
+
 pub(crate) enum Signal {
     /// The process has concluded that the leader on the service's record is gone.
     Detected(Means),
@@ -58,6 +64,4 @@ pub(crate) enum Signal {
     Chose(ProcessId, Choice, Option<Means>),
     /// The process has given up on the shared election, and starts it again.
     Restarted,
-    /// The candidate has stopped waiting for the nodes that didn't answer it.
-    Unanswered,
 }

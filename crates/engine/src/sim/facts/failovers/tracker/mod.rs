@@ -2,6 +2,7 @@
 
 mod onset;
 mod progress;
+mod waits;
 
 use super::fault_log::FaultLog;
 use super::injected_faults::Faults;
@@ -32,6 +33,8 @@ pub(in crate::sim) struct FailoverTracker {
     restarted: NodeSet,
     /// The latest attempt to take a healthy leader's lease. It begins a failover only if it succeeds.
     early_detection: Option<Detection>,
+    /// For each node, the nodes that haven't answered its latest request.
+    awaited: Vec<NodeSet>,
     tenure_count: usize,
     /// Whether followers don't report their leader, as custom code may choose. Its outages then never end.
     has_silent_followers: bool,
@@ -43,7 +46,6 @@ struct News {
     winner: Option<ProcessId>,
     passes_turn: bool,
     restarts: bool,
-    is_unanswered: bool,
     /// Whether no failover was open before.
     begins: bool,
     is_outage: bool,
@@ -123,7 +125,6 @@ impl FailoverTracker {
             winner: sim.facts().last_elected().filter(|_| has_winner),
             passes_turn: false,
             restarts: false,
-            is_unanswered: false,
             begins: false,
             is_outage: is_outage && sim.has_node_quorums() && !self.has_silent_followers,
         };
@@ -145,7 +146,6 @@ impl FailoverTracker {
                 self.choice = Some((node, choice));
                 means = own;
             }
-            Some(Signal::Unanswered) => news.is_unanswered = true,
             Some(Signal::Restarted) => news.restarts = true,
             None => {}
         }

@@ -42,9 +42,7 @@ impl FailoverTracker {
             }
             self.restarted.insert(node);
         }
-        if news.is_unanswered {
-            failover.unanswered = Some(Mark::now(sim));
-        }
+        self.update_waits(failover, sim, step, news);
         if self.choice.is_some() && !sim.has_service() {
             failover.chosen.get_or_insert(Mark::now(sim));
         }

@@ -1,0 +1,81 @@
+//! The waits that make up a failover, and what is told while they last.
+
+use super::helpers::{CLUSTERS, assert_tells, play, step_until, words};
+use conclave_engine::playback::player::Player;
+use conclave_engine::sim::facts::failovers::{Phase, PhaseKind};
+use conclave_engine::sim::{MILLISECOND, SECOND};
+use conclave_test_support::cluster::n;
+use conclave_text::failover::{RowKind, tell};
+
+const PATRONI: &str = "lease, settings: {preset: patroni}";
+
+#[track_caller]
+fn phase(player: &Player, kind: PhaseKind) -> Phase {
+    let facts = player.sim().facts();
+    let phases = facts.phases(facts.latest_failover().unwrap());
+    *phases.iter().find(|phase| phase.kind == kind).unwrap_or_else(|| panic!("no {kind:?} in {phases:?}"))
+}
+
+#[test]
+fn a_wait_for_replies_names_the_silent_nodes() {
+    for (cluster, script, silent) in [
+        ("bully", "at: 5s, crash: 5; at: 5s, pause: 4", &[4, 5][..]),
+        ("ring", "at: 5s, crash: 5; at: 5800ms, pause: 3", &[3]),
+        (PATRONI, "at: 5s, crash: leader; at: 25s, pause: 4", &[4]),
+    ] {
+        let wait = phase(&play(cluster, script, 60), PhaseKind::Unanswered(silent.iter().copied().map(n).collect()));
+        assert!(wait.until - wait.from >= 50 * MILLISECOND, "{cluster}");
+    }
+}
+
+#[test]
+fn zab_waits_for_late_votes_as_long_as_its_setting_says() {
+    let player = play("zab, settings: {finalize_wait: 330ms}", "at: 5s, crash: leader", 9);
+    let wait = phase(&player, PhaseKind::Finalization);
+    assert_eq!(wait.until - wait.from, 330 * MILLISECOND);
+    assert_eq!(wait.until, phase(&player, PhaseKind::Synchronization).from);
+}
+
+#[test]
+fn a_standby_waits_from_its_own_expiry_until_its_next_check() {
+    let mut player = play("lease", "at: 5s, crash: leader", 7);
+    let expiries = [1, 2, 3, 4, 5].map(|node| player.sim().inspect(n(node)).leader_expiry);
+    player.advance(5 * SECOND);
+    let detection = player.sim().facts().latest_failover().unwrap().detection.unwrap();
+    let (_, expiry) = expiries[usize::from(detection.process.number()) - 1].unwrap();
+    let wait = phase(&player, PhaseKind::Poll);
+    assert_eq!((wait.from, wait.until), (expiry, detection.mark.at));
+}
+
+#[test]
+fn only_a_client_that_was_notified_credits_its_watch() {
+    assert_tells(&play("zookeeper", "", 3), &["lowest sequence number"]);
+    assert_tells(&play("zookeeper", "at: 5s, crash: leader", 9), &["Its watch"]);
+}
+
+#[test]
+fn a_step_down_is_told_as_it_happens() {
+    for cluster in ["lease", "zookeeper", PATRONI] {
+        let mut player = play(cluster, "at: 5s, isolate: leader", 5);
+        step_until(&mut player, |sim| sim.leader().is_none());
+        let account = tell(&words(&player), player.sim(), player.sim().facts().latest_failover().unwrap());
+        assert!(account.row(RowKind::Cause).unwrap().text.contains("stepped down on its own"), "{account:?}");
+    }
+}
+
+#[test]
+fn the_announced_timeout_is_the_one_that_runs_out() {
+    for cluster in &CLUSTERS[..6] {
+        for at in (5_000..5_400).step_by(23) {
+            let mut player = play(cluster, &format!("at: {at}ms, pause: leader"), 0);
+            player.advance(at * MILLISECOND + 1);
+            while player.sim().facts().has_late_heartbeats(&player.sim().facts().failovers()[1]) {
+                player.advance(MILLISECOND);
+            }
+            let announced = player.sim().facts().next_timeout();
+            player.advance(5 * SECOND);
+            let detection = player.sim().facts().failovers()[1].detection.unwrap();
+            assert_eq!(announced, Some((detection.mark.at, detection.process)), "{cluster} at {at}");
+        }
+    }
+}
