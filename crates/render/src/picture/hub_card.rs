@@ -1,11 +1,11 @@
 //! Draws a coordination service: ZooKeeper's queue, the lease or the in-sync replicas, and the leader's countdown.
 
-use super::Context;
 use super::mark::{Mark, arrowhead_path};
 use super::node_view::pause_icon;
 use super::state::{ServiceKind, StageState};
 use super::store_card::split_line;
 use super::text::{Font, MIN_FONT_PX};
+use super::{Context, lease_countdowns};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect};
 use conclave_engine::scenarios::StageLayer;
@@ -256,15 +256,19 @@ pub(super) fn countdown_marks(context: Context, now: Micros) -> Vec<Mark> {
     let text = match remaining {
         _ if context.options.hides_outcome => None,
         0 if timer.is_lease => {
-            font.pick(&[t!("stage-lease-expired", node = context.name(timer.leader)), time], text_width)
+            let partly = lease_countdowns::describe_partial_expiry(context, now);
+            let text = partly.unwrap_or_else(|| t!("stage-lease-expired", node = context.name(timer.leader)));
+            font.pick(&[text, time], text_width)
         }
         _ => font.pick(&[prefix + &time, time], text_width),
     };
     let y = footer.center().y;
     let bar = Rect::new(footer.x, y - 3.5, footer.w - text_width - 8.0, 7.0);
     let left = Rect { w: bar.w * remaining as f64 / total as f64, ..bar };
-    vec![
+    let mut marks = vec![
         Mark::Colored(timer.term, vec![Mark::Box(bar, 3.5, "st-bar"), Mark::Box(left, 3.5, "st-fill")]),
         Mark::Text(font.label(text.unwrap_or_default(), Point::new(bar.right() + 8.0, y), Anchor::Start, "st-soft")),
-    ]
+    ];
+    marks.extend(lease_countdowns::marks(context, now));
+    marks
 }

@@ -18,6 +18,7 @@ mod hotspots;
 mod hub_card;
 mod inline_marks;
 mod layout;
+mod lease_countdowns;
 mod legend;
 mod links;
 mod mark;

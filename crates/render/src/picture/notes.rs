@@ -61,7 +61,8 @@ pub(super) fn notes(context: Context, process: ProcessId, node: &NodeModel, fact
         notes.push(former_role_note(node));
     }
     let has_queue = is_paused && node.inbox_len > 0 && !context.options.is_figure;
-    notes.extend(has_queue.then(|| vec![t!("stage-note-queued", count = node.inbox_len)]));
+    let count = node.inbox_len;
+    notes.extend(has_queue.then(|| vec![t!("stage-note-queued", count), t!("stage-note-queued-short", count)]));
     if shows_role && !is_paused {
         notes.extend(match node.role_state.role {
             Role::Leader => leader_notes(context, process, node, facts),

@@ -40,6 +40,8 @@ pub(super) struct NodeFacts {
     pub tally: Option<Tally>,
     /// The next node in a ring election.
     pub successor: Option<ProcessId>,
+    /// During a failover, when the lease ends by this standby's own clock.
+    pub lease_expiry: Option<Micros>,
     pub standing: Standing,
     /// `None` unless the node is a leader that needs a quorum.
     pub reaches_quorum: Option<bool>,
@@ -202,6 +204,7 @@ fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection,
             .filter(|_| !is_down)
             .map(|votes| build_tally(sim, process, inspection, votes)),
         successor: inspection.ring.and_then(|ring| ring.successor),
+        lease_expiry: inspection.leader_expiry.filter(|_| is_waiting_for_lease(sim, process)).map(|(_, end)| end),
         standing: sim.node(process).standing(),
         reaches_quorum: (sim.has_node_quorums() && sim.node(process).is_leader())
             .then(|| sim.node(process).reaches_quorum()),
@@ -209,6 +212,12 @@ fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection,
         board: BoardFacts::new(sim, process, inspection),
         store_cut: (sim.network().is_cut(process, ProcessId::Store), sim.network().is_cut(ProcessId::Store, process)),
     }
+}
+
+fn is_waiting_for_lease(sim: &dyn Simulation, process: ProcessId) -> bool {
+    let facts = sim.facts();
+    let is_open = facts.latest_failover().is_some_and(|it| it.win.is_none() && it.previous == facts.leader_on_record());
+    is_open && process.is_node() && sim.node(process).is_up() && sim.node(process).reaches_service()
 }
 
 /// The color of the last tenure that `leader` began by the time `at`.

@@ -6,6 +6,7 @@ mod exported_stage;
 mod figure;
 mod headline_consistency;
 mod hotspots;
+mod lease_countdowns;
 mod legend;
 mod palette;
 mod picture;
