@@ -61,3 +61,18 @@ test("the timeout lesson shows the same phases", async ({ page }) => {
   await play.open("#/learn/short-and-long/7");
   await expect(play.phases).toContainText(["Waiting for a timeout", "Election"]);
 });
+
+test("Details follows a failover as it plays, and stays while the user seeks back", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open();
+  await play.press("k");
+  await page.getByRole("button", { name: "Details" }).click();
+  const details = page.getByRole("dialog");
+  await expect(details).toContainText("Waiting for a timeout.");
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await expect(details).toContainText("What it cost", { timeout: 45_000 });
+  await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeFocused();
+  await details.getByRole("button", { name: "You crashed" }).click();
+  await expect(play.title).toHaveText("Leader N1 crashed");
+  await expect(details).toContainText("What it cost");
+});

@@ -130,11 +130,11 @@ pub fn ButtonMenu(
     let on_close = Callback::new(move |()| open.set(None));
     move || {
         let button = is_open.get().then(|| dom::query(&format!("[data-menu={}]", menu.id())))??;
-        // The story below the row of pickers shows what the sliders change.
+        // The sliders open above the story, which makes room for them.
         let row = button.parent_element().filter(|_| menu == Menu::Timeout);
         let bounds = row.as_ref().unwrap_or(&button).get_bounding_client_rect();
         let area = Rect::new(bounds.left(), bounds.top(), bounds.width(), bounds.height());
-        let anchor = if row.is_some() { Anchor::Beside { area, prefers_left: false } } else { Anchor::Below(area) };
+        let anchor = Anchor::Below(area);
         let children = children.clone();
         Some(untrack(
             || view! { <Popup anchor opener=Some(button) label=label.into() class on_close>{children()}</Popup> },

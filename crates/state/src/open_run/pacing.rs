@@ -2,7 +2,8 @@
 
 use super::OpenRun;
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::{Changes, Micros};
+use conclave_engine::sim::facts::failovers::Mark;
+use conclave_engine::sim::{Changes, Micros, SECOND, Simulation};
 use conclave_render::story::{ElectionPacer, Hold};
 
 /// Plays one frame, and decides how much simulated time passes in it.
@@ -28,6 +29,27 @@ pub struct PacedFrame {
 impl From<Changes> for PacedFrame {
     fn from(changes: Changes) -> PacedFrame {
         PacedFrame { changes, hold: None, is_slowed: false }
+    }
+}
+
+/// After a failover gets a new row, slow motion is this many times slower for `READING_TIME`.
+const READING_SLOWDOWN: u64 = 3;
+const READING_TIME: Micros = 3 * SECOND;
+
+/// The user's time to read the newest row of a failover, before the next one replaces it.
+#[derive(Default)]
+struct Reading {
+    row: Option<Mark>,
+    time_left: Micros,
+}
+
+impl Reading {
+    fn continues(&mut self, sim: &dyn Simulation, wall_time: Micros) -> bool {
+        let failover = sim.facts().latest_failover().filter(|it| it.previous.is_some() && it.win.is_none());
+        let row = failover.and_then(|it| it.detection.map(|detection| detection.mark).max(it.first_setback()));
+        let is_new = std::mem::replace(&mut self.row, row) != row;
+        self.time_left = if is_new { READING_TIME } else { self.time_left.saturating_sub(wall_time) };
+        row.is_some() && self.time_left > 0
     }
 }
 
@@ -57,9 +79,12 @@ impl OpenRun {
         if includes_first {
             pacer = pacer.slowing_first_election();
         }
+        let mut reading = Reading::default();
         Box::new(move |player, frame| {
             let (changes, hold) = if holds && (has_panels || frame.is_own_run) {
-                pacer.advance_to_hold(player, frame.wall_time, frame.speed)
+                let is_reading = reading.continues(player.sim(), frame.wall_time) && pacer.is_slowed();
+                let wall_time = if is_reading { frame.wall_time / READING_SLOWDOWN } else { frame.wall_time };
+                pacer.advance_to_hold(player, wall_time, frame.speed)
             } else {
                 (pacer.advance(player, frame.wall_time, frame.speed), None)
             };

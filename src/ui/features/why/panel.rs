@@ -11,6 +11,7 @@ use crate::ui::session::{Session, autosave};
 use crate::ui::widgets::icon::{Glyph, Icon};
 use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::playback::SeekTarget;
+use conclave_engine::sim::{EventId, Simulation};
 use conclave_state::selection::Selection;
 use conclave_text::why::{Explanation, Question, Section, Step, node_questions, question_text, run_question};
 use conclave_text::{RuleText, t};
@@ -29,31 +30,54 @@ pub fn WhyPanel(session: Session) -> impl IntoView {
         }
         run
     });
-    let footer = move |explanation: &Explanation| {
-        session.announcer().announce(&explanation.question);
-        follow_ups(session, &explanation.question).into_any()
-    };
-    view! { <ExplanationPanel run=SimulatedRun::new(session) footer/> }
+    Effect::new(move |_| {
+        if let Some(question) = overlays.question.get() {
+            session.announcer().announce(&session.with_sim(|sim| question_text(&session.words(), sim, question)));
+        }
+    });
+    // The account of a failover follows the run, but stays as it is while the user seeks through its events.
+    let progress = Memo::new(move |shown: Option<&EventId>| {
+        let is_account = matches!(overlays.question.get(), Some(Question::Headline | Question::Failover));
+        let current = if is_account { session.with_sim_tracked(progress_of) } else { 0 };
+        shown.filter(|_| is_account && !session.playing().get()).map_or(current, |&shown| current.max(shown))
+    });
+    let footer = move |explanation: &Explanation| follow_ups(session, &explanation.question).into_any();
+    view! { <ExplanationPanel run=SimulatedRun::new(session) progress footer/> }
 }
 
-/// Shows the explanation for the open question, with `footer` below the steps. The explanation is computed once, so
-/// that it stays the same while the user seeks through its steps.
+/// The latest event that changed the account of a failover.
+fn progress_of(sim: &dyn Simulation) -> EventId {
+    let facts = sim.facts();
+    let Some(failover) = facts.latest_failover() else { return 0 };
+    let cost = facts.cost(failover);
+    let writes = cost.corruption.iter().chain(&cost.rejection).map(|write| write.event);
+    let attempts = failover.attempts.iter().map(|attempt| attempt.defeat.map_or(attempt.began, |(mark, _)| mark).event);
+    writes.chain(attempts).chain(cost.step_down.map(|it| it.step)).fold(failover.last_change().event, EventId::max)
+}
+
+/// Shows the explanation for the open question, with `footer` below the steps.
 #[component]
 pub fn ExplanationPanel<A: EventProvider>(
     run: A,
-    footer: impl Fn(&Explanation) -> AnyView + Send + 'static,
+    /// The explanation is computed again when this changes.
+    #[prop(optional)]
+    progress: Option<Memo<EventId>>,
+    footer: impl Fn(&Explanation) -> AnyView + Copy + Send + 'static,
 ) -> impl IntoView {
-    let explanation = Memo::new(move |_| run.open_question().map(|question| run.explain(question)));
+    let question = Memo::new(move |_| run.open_question());
     move || {
-        explanation.get().map(|explanation| {
-            let footer = footer(&explanation);
-            view! { <CausalChain run explanation footer/> }
-        })
+        let question = question.get()?;
+        let explanation = Memo::new(move |_| {
+            let _ = progress.map(|progress| progress.get());
+            run.explain(question)
+        });
+        let footer = (move || footer(&explanation.get())).into_any();
+        Some(view! { <ExplanationDialog run explanation footer/> })
     }
 }
 
 #[component]
-fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyView) -> impl IntoView {
+fn ExplanationDialog<A: EventProvider>(run: A, explanation: Memo<Explanation>, footer: AnyView) -> impl IntoView {
     let title: NodeRef<html::H2> = NodeRef::new();
     let opener = StoredValue::new_local(document().active_element());
     Effect::new(move |_| focus(title.get().map(Into::into)));
@@ -73,6 +97,19 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
             close();
         }
     };
+    view! {
+        <section class="why-panel" role="dialog" aria-labelledby="why-title" on:keydown=on_key>
+            <div class="why-head">
+                <h2 id="why-title" node_ref=title tabindex="-1">{move || explanation.with(|it| it.question.clone())}</h2>
+                <button class="btn icon quiet" aria-label=t!("panel-why-close") on:click=move |_| close()><Icon glyph=Glyph::Close/></button>
+            </div>
+            <div class="why-chain why-answer" role="group" tabindex="0" aria-labelledby="why-title">{move || answer(run, explanation.get())}</div>
+            {footer}
+        </section>
+    }
+}
+
+fn answer<A: EventProvider>(run: A, explanation: Explanation) -> AnyView {
     let step = move |step: Step| {
         let content = view! { <span class="ev-at">{run.format_time(step.at)}</span><span>{step.text}</span> };
         let body = match step.event {
@@ -98,7 +135,7 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
             </details>
         }
     };
-    let answer = if explanation.sections.is_empty() {
+    if explanation.sections.is_empty() {
         let details = explanation.details();
         let rules: Vec<_> = explanation.steps.iter().filter_map(|step| step.rule).map(rule_citation).collect();
         let has_details = !details.is_empty();
@@ -113,16 +150,6 @@ fn CausalChain<A: EventProvider>(run: A, explanation: Explanation, footer: AnyVi
         .into_any()
     } else {
         explanation.sections.into_iter().map(section).collect_view().into_any()
-    };
-    view! {
-        <section class="why-panel" role="dialog" aria-labelledby="why-title" on:keydown=on_key>
-            <div class="why-head">
-                <h2 id="why-title" node_ref=title tabindex="-1">{explanation.question}</h2>
-                <button class="btn icon quiet" aria-label=t!("panel-why-close") on:click=move |_| close()><Icon glyph=Glyph::Close/></button>
-            </div>
-            <div class="why-chain why-answer" role="group" tabindex="0" aria-labelledby="why-title">{answer}</div>
-            {footer}
-        </section>
     }
 }
 

@@ -116,3 +116,16 @@ fn playback_waits_for_a_paused_leader_before_the_store_forgets_its_seat() {
     play_until(&mut run, Some(&mut pacer), 90 * SECOND);
     assert!(run.headline().title.ends_with("was sold twice"));
 }
+
+#[test]
+fn the_users_own_failover_leaves_time_to_read_who_noticed() {
+    let mut run = paused_at("appointed", 2 * SECOND);
+    run.apply_action(Fault::Crash(Target::Leader));
+    let mut pacer = run.election_pacer(false, true);
+    let mut shown = 0;
+    while let Some(failover) = run.sim().facts().latest_failover().filter(|failover| failover.win.is_none()) {
+        shown += if failover.detection.is_some() { SECOND / 60 } else { 0 };
+        run.advance(SECOND / 60, 1, Some(&mut pacer));
+    }
+    assert!((2 * SECOND..5 * SECOND).contains(&shown), "{shown}");
+}
