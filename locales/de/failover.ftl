@@ -126,20 +126,17 @@ failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
 failover-means-stepped-down = Er trat zurück: { $reason }.
 failover-means-expired =
     { $service ->
-        [database] Der Leader-Key lief nach { $timeout } ohne Erneuerung ab
-        [lock] Die Lease lief nach { $timeout } ohne Erneuerung ab
-        [queue] Session und Znode von { $leader } verfielen nach { $timeout } Stille
-       *[partition] Die Session von { $leader } endete nach { $timeout } Stille
-    }{ $began_earlier ->
-        [true] , davon { $before } vor dem Fehler.
-       *[false] .
+        [database] Der Leader-Key lief ab, { $timeout } nach der letzten Erneuerung.
+        [lock] Die Lease lief ab, { $timeout } nach der letzten Erneuerung.
+        [queue] Session und Znode von { $leader } verfielen beim ersten Tick { $timeout } nach dem letzten Heartbeat.
+       *[partition] Die Session von { $leader } lief ab, { $timeout } nach dem letzten Heartbeat.
     }
 failover-means-old-session =
     { $service ->
         [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
        *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
     }
-failover-means-lapsed = Er sah { $timeout } lang keine Erneuerung, also war die Lease bei seiner nächsten Abfrage abgelaufen.
+failover-means-lapsed = Er zählte { $timeout } ab der letzten Erneuerung, die er sah, und fragte die Lease dann wieder ab.
 failover-means-vacant =
     { $service ->
         [queue] Der Znode von { $leader } wurde gelöscht, also musste keine Session ablaufen.
@@ -221,16 +218,17 @@ failover-defeat-no-quorum =
         [one] erreichte
        *[other] erreichten je
     } nur { $reached } der { $needed } nötigen Stimmberechtigten
+failover-defeat-absent = wer für { $node } gestimmt hatte, wartete vergeblich auf ihn
 failover-obstacle-none-running =
     kein Knoten { $past ->
         [true] lief
        *[false] läuft
     }
 failover-obstacle-no-quorum =
-    { $past ->
-        [true] { $node } brauchte { $needed } von { $total } und erreichte { $reached }
-       *[false] { $node } braucht { $needed } von { $total } und erreicht { $reached }
-    }, sich selbst mitgezählt
+    die größte verbundene Gruppe { $past ->
+        [true] hatte
+       *[false] hat
+    } { $reached } von { $total } Stimmen, ein Leader braucht aber { $needed }
 failover-obstacle-no-valid-quorum =
     kein Knoten { $past ->
         [true] erreichte
@@ -350,7 +348,7 @@ failover-choice-synchronous = Er war der synchrone Standby.
 failover-choice-only-replica = Kein anderes Replikat bewarb sich.
 failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-Ahead-Log (WAL) als { $rival }.
 failover-choice-priority = Er hatte so viele Daten wie { $rival } und eine höhere failover_priority.
-failover-choice-first-of-equals = Kein Rivale hatte mehr Daten, und er gewann das Rennen um den Leader-Key.
+failover-choice-first-of-equals = Er fragte die anderen Knoten, fand keinen mit mehr Daten und holte den Leader-Key zuerst.
 failover-choice-unstated = Er erklärte sich zum Leader.
 failover-choice-first-to-notice = Er fragte die Lease als Erster nach Ablauf seines eigenen Countdowns ab.
 failover-passed-over =
@@ -394,7 +392,7 @@ failover-cost-outage =
         [true] { $time } lang war kein Commit möglich.
        *[false] { $time } lang arbeitete kein Leader.
     }
-failover-cost-no-outage = Es gab immer einen Leader.
+failover-cost-no-outage = Es gab keinen Ausfall.
 failover-cost-overwritten =
     { $count ->
         [1] Eintrag { $first } von { $node } wurde überschrieben.
@@ -427,6 +425,7 @@ failover-cost-late-outage = Während { $time } von { $total } arbeitete kein Lea
 
 failover-phase-short =
     { $phase ->
+        [announcement] Heartbeat
         [still_leading] Noch aktiv
         [unanswered] Stille
         [blocked] Blockiert
@@ -449,9 +448,11 @@ failover-phase =
         [unanswered] Warten auf { $nodes }
         [finalization] Warten auf Stimmen
         [synchronization] Log-Abgleich
+        [announcement] Erster Heartbeat
         [takeover] Übernahme
         [election] Wahl
        *[detection] Noch unbemerkt
     }
 failover-lingering = { $node } hält sich noch für den Leader
 failover-lingering-short = { $node }, veraltet
+failover-not-to-scale = ohne Maßstab

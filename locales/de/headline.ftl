@@ -164,7 +164,7 @@ headline-without-service =
     } { $node } erreicht { $service } nicht
 headline-leader-cut-off = Leader { $node } hat Follower verloren
 headline-primary = { $node } ist der Primary
-headline-synchronizing = Die Logs werden abgeglichen
+headline-synchronizing = Der Gewinner sammelt seine Follower
 headline-healthy = Alle Knoten laufen und sind verbunden.
 headline-challenged = { $node } hat eine Wahl begonnen, obwohl { $leader } noch läuft.
 headline-cut-off =

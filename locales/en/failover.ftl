@@ -126,20 +126,17 @@ failover-means-ordered = It was told to act at once.
 failover-means-stepped-down = It stepped down: { $reason }.
 failover-means-expired =
     { $service ->
-        [database] The leader key expired after { $timeout } without a renewal
-        [lock] The lease expired after { $timeout } without a renewal
-        [queue] It ended { $leader }'s session and deleted its znode after { $timeout } of silence
-       *[partition] It ended { $leader }'s session after { $timeout } of silence
-    }{ $began_earlier ->
-        [true] , { $before } of them before the fault.
-       *[false] .
+        [database] The leader key expired: its { $timeout } had been running since the last renewal.
+        [lock] The lease expired: its { $timeout } had been running since the last renewal.
+        [queue] It ended { $leader }'s session and deleted its znode, at the first tick { $timeout } after { $leader }'s last heartbeat.
+       *[partition] It ended { $leader }'s session, whose { $timeout } had been running since the last heartbeat.
     }
 failover-means-old-session =
     { $service ->
         [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
        *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
     }
-failover-means-lapsed = It had seen no renewal for { $timeout }, so its next check found the lease expired.
+failover-means-lapsed = It counted down { $timeout } from the last renewal that it saw, and then checked the lease again.
 failover-means-vacant =
     { $service ->
         [queue] { $leader }'s znode was deleted, so no session had to expire.
@@ -202,7 +199,7 @@ failover-defeat-unavailable =
         [lock] { $node }'s lease had to expire too
         [partition] { $node } couldn't take up its appointment{ $in_term }
         [database] { $node }'s key had to expire too
-       *[other] { $node }, next in line, had to time out too
+       *[other] { $node }'s session had to expire too
     }
 failover-defeat-old-session = { $node }'s session from before its restart was next in line, and had to expire too.
 failover-defeat-stale-log =
@@ -221,16 +218,17 @@ failover-defeat-no-quorum =
         [one] reach
        *[other] each reach
     } only { $reached } of the { $needed } voters needed
+failover-defeat-absent = the servers that had voted for { $node } couldn't join it, and voted again
 failover-obstacle-none-running =
     no node { $past ->
         [true] was
        *[false] is
     } running
 failover-obstacle-no-quorum =
-    { $past ->
-        [true] { $node } needed { $needed } of { $total } and reached { $reached }
-       *[false] { $node } needs { $needed } of { $total } and reaches { $reached }
-    }, counting itself
+    the largest connected group { $past ->
+        [true] had
+       *[false] has
+    } { $reached } of { $total } voters, and a leader needs { $needed }
 failover-obstacle-no-valid-quorum =
     no node { $past ->
         [true] reached
@@ -327,7 +325,7 @@ failover-choice-discovered = It ranked highest among the nodes that answered a r
 failover-choice-standby = It was first in line, and appointed itself without asking any other node.
 failover-choice-queue =
     { $was_notified ->
-        [true] Its watch on the znode ahead fired, and its own (#{ $sequence }) was now the lowest.
+        [true] A watch told it that the znode ahead was gone, which left its #{ $sequence } as the lowest number.
        *[false] Its znode had the lowest sequence number ({ $sequence }).
     }
 failover-choice-kept-session = It reconnected before its session expired.
@@ -350,7 +348,7 @@ failover-choice-synchronous = It was the synchronous standby.
 failover-choice-only-replica = No other replica competed.
 failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.
 failover-choice-priority = It had as much data as { $rival }, and a higher failover_priority.
-failover-choice-first-of-equals = No rival had more data, and it won the race for the leader key.
+failover-choice-first-of-equals = It asked the other nodes, found none with more data, and claimed the leader key first.
 failover-choice-unstated = It declared itself the leader.
 failover-choice-first-to-notice = It was the first to check the lease after its own countdown had ended.
 failover-passed-over =
@@ -394,7 +392,7 @@ failover-cost-outage =
         [true] No write could commit for { $time }.
        *[false] No leader worked for { $time }.
     }
-failover-cost-no-outage = There was always a leader.
+failover-cost-no-outage = There was no outage.
 failover-cost-overwritten =
     { $count ->
         [1] { $node }'s entry { $first } was overwritten.
@@ -427,6 +425,7 @@ failover-cost-late-outage = No leader worked for { $time } of the { $total }.
 
 failover-phase-short =
     { $phase ->
+        [announcement] Heartbeat
         [still_leading] Still active
         [unanswered] No reply
         [blocked] Blocked
@@ -449,9 +448,11 @@ failover-phase =
         [unanswered] Waiting for { $nodes }
         [finalization] Wait for late votes
         [synchronization] Syncing logs
+        [announcement] First heartbeat
         [takeover] Takeover
         [election] Election
        *[detection] Not noticed yet
     }
 failover-lingering = { $node } still thinks it leads
 failover-lingering-short = { $node }, stale
+failover-not-to-scale = not to scale

@@ -170,7 +170,7 @@ headline-without-service =
     } { $node } can't reach { $service }
 headline-leader-cut-off = Leader { $node } has lost followers
 headline-primary = { $node } is the primary
-headline-synchronizing = The logs are being synchronized
+headline-synchronizing = The winner is gathering its followers
 headline-healthy = Every node is running and connected.
 headline-challenged = { $node } has started an election, although { $leader } is still running.
 headline-cut-off =

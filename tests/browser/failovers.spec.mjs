@@ -35,7 +35,7 @@ test("a phone shows the current row, and the others with the phases on a tap", a
   await expect(play.failoverRows).toHaveCount(1);
   await play.allRowsButton.click();
   await expect(play.failoverRows).toHaveCount(5);
-  await expect(play.phases).toHaveText([/389 ms/, /48 ms/, /337 ms/, /106 ms/]);
+  await expect(play.phases).toHaveText([/389 ms/, /48 ms/, /337 ms/, /Election/, /First heartbeat/]);
   await expect(play.phases.last()).toBeInViewport();
 });
 

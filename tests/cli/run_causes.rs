@@ -197,7 +197,7 @@ fn bully_with_a_quorum_says_that_no_side_can_reach_it() {
         let script = "[{at: 1s, partition: [[1, 2, 3], [4, 5]]}, {at: 2500ms, crash: 1}]";
         text(&format!("{{algorithm: bully, settings: {{quorum: 3}}, until: {until}, script: {script}}}"))
     };
-    assert_in_order(&why("4s"), &["What is missing:", "needs 3 of 5 and reaches 2"]);
+    assert_in_order(&why("4s"), &["What is missing:", "has 2 of 5 voters, and a leader needs 3"]);
 }
 
 #[test]

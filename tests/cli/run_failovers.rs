@@ -16,7 +16,8 @@ fn the_summary_has_each_failover_with_phases_that_cover_its_outage() {
     assert_eq!([&failover["detection"]["reason"], &failover["win"]["reason"]], ["timeout", "votes"]);
     assert_eq!(failover["phases"][0]["from_us"], report["outages"][1]["from_us"]);
     assert_eq!(failover["phases"][0]["until_us"], failover["detection"]["at_us"]);
-    assert_eq!(failover["phases"][1]["until_us"], report["outages"][1]["until_us"]);
+    assert_eq!(failover["phases"][1]["until_us"], failover["win"]["at_us"]);
+    assert_eq!(failover["phases"][2]["until_us"], report["outages"][1]["until_us"]);
     assert_eq!(report["failovers"], summary(scenario, &["--events"])["failovers"]);
 }
 

@@ -68,7 +68,11 @@ pub(super) fn hub_card(context: Context) -> Vec<Mark> {
             service.record.iter().map(|record| context.state.names.apply(&record[0].1)).collect()
         }
     };
-    let title = [service_name(context.state).to_owned()];
+    let name = service_name(context.state);
+    // Actions and events call a single unnamed server by its ID.
+    let has_id = servers == 0 && !context.options.is_figure && context.state.labels.service.is_none();
+    let title: Vec<String> =
+        has_id.then(|| format!("{name} {}", ProcessId::Server(1))).into_iter().chain([name.to_owned()]).collect();
     marks.extend(split_line(
         header,
         (&title, Font::bold(size + 1.0), "st-ink"),

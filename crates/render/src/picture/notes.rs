@@ -128,7 +128,7 @@ fn leader_notes(context: Context, process: ProcessId, node: &NodeModel, facts: &
         _ if node.replica.is_some() => note(&[t!("stage-note-holds-key"), t!("stage-note-holds-key-short")]),
         (Some(ServiceKind::Lease), _) => note(&[t!("stage-note-holds-lease"), t!("stage-note-holds-lease-short")]),
         (Some(ServiceKind::ZnodeQueue), _) => note(&[t!("stage-note-first-znode"), t!("stage-note-first-znode-short")]),
-        (Some(ServiceKind::Controller(..)), _) => note(&[t!("stage-note-appointed")]),
+        (Some(ServiceKind::Controller(..)), _) => note(&[t!("stage-note-appointed"), t!("stage-role-leader")]),
         (None, followers) if has_quorum.is_some() && (followers.is_some() || !state.sides.is_empty()) => {
             note(&[t!("stage-note-has-quorum"), t!("stage-tally-quorum")])
         }

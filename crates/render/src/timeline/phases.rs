@@ -4,6 +4,7 @@ use super::display_list::{Color, DisplayList, Paint, PathBuilder, Shape, Text};
 use super::draw::TimelineScene;
 use super::lane_source::LaneSource;
 use super::lanes::is_leader;
+use super::markers::visible_markers;
 use crate::anchor::Anchor;
 use crate::picture::Font;
 use conclave_engine::playback::timeline::{LaneState, PlayedFailover};
@@ -59,7 +60,7 @@ pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros,
 fn label_rem(phase: &Phase) -> f64 {
     match phase.kind {
         PhaseKind::Election | PhaseKind::Blocked => 4.0,
-        PhaseKind::FailedAttempt | PhaseKind::Retry | PhaseKind::Synchronization => 5.5,
+        PhaseKind::FailedAttempt | PhaseKind::Retry | PhaseKind::Synchronization | PhaseKind::Announcement => 5.5,
         PhaseKind::Unanswered(nodes) if nodes.len() > 1 => 9.5,
         _ => 7.5,
     }
@@ -109,6 +110,7 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
         | PhaseKind::Unanswered(_)
         | PhaseKind::Notification
         | PhaseKind::Finalization
+        | PhaseKind::Announcement
         | PhaseKind::Synchronization => {
             (Color::for_term(winner.and_then(|span| span.term.or(span.tenure)).map(|term| term.number)), 30)
         }
@@ -170,12 +172,15 @@ pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, l
     let layout = scene.layout;
     let radius = 0.47 * layout.rem;
     let size = LABEL_REM * layout.rem;
-    let marks = [
+    let mut marks = [
         Some(failover.began),
         failover.detection.map(|it| it.mark),
         failover.first_setback(),
         failover.win.as_ref().map(|it| it.mark),
     ];
+    if failover.is_detected_late() {
+        marks.swap(1, 2);
+    }
     let mut taken: Vec<f64> = Vec::new();
     for (number, mark) in (1..).zip(marks.into_iter().flatten()) {
         let mut x = layout.x(mark.max(failover.began).at as f64).max(radius);
@@ -193,6 +198,19 @@ pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, l
             size,
             bold: true,
             color: Color::OnPrimary,
+        });
+    }
+    let text = t!("failover-not-to-scale").to_owned();
+    let right = layout.width - radius;
+    taken.extend(visible_markers(scene).iter().map(|marker| marker.x));
+    if failover.ended.is_some() && taken.iter().all(|x| x + radius < right - text_width(scene, &text)) {
+        list.text(Text {
+            text,
+            at: (right, radius + 0.2 * size),
+            anchor: Anchor::End,
+            size,
+            bold: false,
+            color: Color::Muted,
         });
     }
 }

@@ -1,7 +1,7 @@
 //! The row that says who noticed, or which countdown the cluster is waiting for.
 
 use super::{Row, RowKind, Teller, phase_name};
-use crate::formatting::{format_duration, printed_span};
+use crate::formatting::format_duration;
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
@@ -44,11 +44,7 @@ impl Teller<'_> {
             Means::SteppedDown(cause) => {
                 t!("failover-means-stepped-down", reason = describe_cause(self.words, self.sim, cause))
             }
-            Means::Expired(length) => {
-                let before = length.saturating_sub(printed_span(self.failover.began.at, detection.mark.at));
-                let began_earlier = (1..length).contains(&before);
-                t!("failover-means-expired", service, leader, timeout, began_earlier, before = format_duration(before))
-            }
+            Means::Expired(_) => t!("failover-means-expired", service, leader, timeout),
             Means::OldSessionExpired(_) => t!("failover-means-old-session", service, leader, timeout),
             Means::LeaseLapsed(_) => t!("failover-means-lapsed", timeout),
             Means::Vacant => t!("failover-means-vacant", service, leader),

@@ -105,6 +105,9 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
     let rows =
         [Some(teller.cause()), teller.detection(), teller.setbacks(), teller.win(), teller.cost(), teller.missing()];
     let mut rows: Vec<Row> = rows.into_iter().flatten().collect();
+    if failover.is_detected_late() {
+        rows.swap(1, 2);
+    }
     for row in &mut rows {
         for text in [&mut row.title, &mut row.text].into_iter().chain(&mut row.more) {
             *text = names.apply(std::mem::take(text));

@@ -59,8 +59,10 @@ impl Teller<'_> {
                     kind.id() == defeat.id() && (!by_node || self.losers(other, *kind).contains(attempt.node))
                 };
                 if !told.iter().any(is_alike) {
-                    let faults =
-                        told.iter().fold(attempt.faults.clone(), |faults, (other, _)| faults.without(&other.faults));
+                    let stalls =
+                        self.failover.stalls.iter().rfind(|stall| stall.ended.is_some()).map(|stall| &stall.faults);
+                    let named = told.iter().map(|(other, _)| &other.faults).chain(stalls);
+                    let faults = named.fold(attempt.faults.clone(), |faults, other| faults.without(other));
                     sentences.push(self.describe_defeat(attempt, defeat, &faults));
                     told.push((attempt, defeat));
                 }
@@ -103,6 +105,7 @@ impl Teller<'_> {
             Defeat::NoQuorum(reached) => {
                 t!("failover-defeat-no-quorum", nodes = format_node_set(losers), count = losers.len(), reached, needed)
             }
+            Defeat::ChosenInAbsence => t!("failover-defeat-absent", node),
             Defeat::OldSession => return t!("failover-defeat-old-session", node),
             Defeat::StaleLog { voters, by_term } => {
                 t!("failover-defeat-stale-log", node, voters = format_node_set(voters), by_term)
@@ -151,8 +154,8 @@ impl Teller<'_> {
         let past = stall.ended.is_some();
         let clause = match stall.obstacle {
             Obstacle::NoneRunning => t!("failover-obstacle-none-running", past),
-            Obstacle::NoQuorum { node, reached, needed, total } => {
-                t!("failover-obstacle-no-quorum", past, node, reached, needed, total)
+            Obstacle::NoQuorum { reached, needed, total, .. } => {
+                t!("failover-obstacle-no-quorum", past, reached, needed, total)
             }
             Obstacle::NoJointQuorum => t!("failover-obstacle-no-joint-quorum", past),
             Obstacle::NoValidQuorum => t!("failover-obstacle-no-valid-quorum", past),

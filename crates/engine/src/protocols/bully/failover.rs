@@ -6,7 +6,7 @@ use crate::sim::{ProcessId, Simulation, Value, field_by_id};
 
 pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
     let mut rules = FailoverRules {
-        signal: |sim, step| step.is_timer(sim, "coordinator").then_some(Signal::Restarted),
+        signal: |sim, step| step.is_timer(sim, "coordinator").then_some(Signal::Restarted(None)),
         wait: |sim, step, _, silent| {
             step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
         },

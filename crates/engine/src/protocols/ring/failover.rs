@@ -6,7 +6,7 @@ use crate::sim::{ProcessId, Role, Simulation};
 
 pub(super) fn rules(settings: &RingSettings) -> FailoverRules {
     FailoverRules {
-        signal: |sim, step| step.is_timer(sim, "election").then_some(Signal::Restarted),
+        signal: |sim, step| step.is_timer(sim, "election").then_some(Signal::Restarted(None)),
         wait: |sim, step, _, silent| {
             step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
         },
@@ -22,7 +22,7 @@ pub(super) fn rules(settings: &RingSettings) -> FailoverRules {
 
 /// A node's successor is `stride` slots ahead. Until an election has failed, a lower ID may still complete its round.
 fn obstacle(sim: &dyn Simulation, failover: &Failover, stride: usize) -> Option<Obstacle> {
-    failover.defeats().next()?;
+    failover.attempts.first()?;
     let topology = sim.topology();
     let count = usize::from(topology.nodes);
     let candidates = sim.nodes_where(|node| node.is_up() && node.role() == Role::Candidate);

@@ -20,16 +20,25 @@ fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
     let was_established = |leader| sim.facts().last_elected() == Some(leader);
     step.notes.iter().find_map(|&note| match note {
         Note::VoteSettled { leader, .. } if leader == node => Some(Signal::Chose(node, compare(sim, node)?, None)),
-        Note::LeaderLost { leader } if !was_established(leader) => Some(Signal::Restarted),
-        Note::LeadershipAbandoned { .. } if !was_established(node) => Some(Signal::Restarted),
+        Note::LeaderLost { leader } if !was_established(leader) => Some(Signal::Restarted(Some(leader))),
+        Note::LeadershipAbandoned { .. } if !was_established(node) => Some(Signal::Restarted(None)),
         _ => None,
     })
 }
 
-fn wait(sim: &dyn Simulation, step: &Step, _: &Failover, _: NodeSet) -> Option<Wait> {
-    let is_chosen = |note: &Note| matches!(*note, Note::VoteSettled { leader, .. } if Some(leader) == step.process);
-    (step.is_timer(sim, "settle") && step.notes.iter().any(is_chosen))
-        .then_some((PhaseKind::Finalization, step.timer_set_at))
+fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, _: NodeSet) -> Option<Wait> {
+    let node = step.process?;
+    let leader = step
+        .notes
+        .iter()
+        .find_map(|&note| if let Note::VoteSettled { leader, .. } = note { Some(leader) } else { None })?;
+    if leader == node {
+        return step.is_timer(sim, "settle").then_some((PhaseKind::Finalization, step.timer_set_at));
+    }
+    // The winner can't synchronize until a quorum has joined it.
+    let chosen = failover.chosen.filter(|chosen| chosen.at + 2 * sim.network().config.latency.1 < sim.now())?;
+    let joined = sim.nodes_where(|other| other.id() == leader || other.is_up() && other.known_leader() == Some(leader));
+    (!sim.is_quorum(leader, joined - node.into())).then_some((PhaseKind::Unanswered(node.into()), chosen.at))
 }
 
 /// Compares the winner of a vote with the best server that it beat.

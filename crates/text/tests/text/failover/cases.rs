@@ -67,7 +67,10 @@ fn packet_loss_is_named_when_it_deposes_a_healthy_leader() {
 #[test]
 fn a_paused_majority_is_an_unfinished_failover() {
     let mut player = play("raft", "at: 2s, pause: 1; at: 3s, pause: 3; at: 4s, pause: 4", 5);
-    assert_tells(&player, &["paused N1, N3 and N4.", "No node can take over. N2 needs 3 of 5 and reaches 2"]);
+    assert_tells(
+        &player,
+        &["paused N1, N3 and N4.", "No node can take over. The largest connected group has 2 of 5 voters"],
+    );
     assert_eq!(headline(&words(&player), player.sim()).title, "Leader N2 can't commit");
     assert!(
         explain(&words(&player), player.sim(), Question::Headline).sections[0].text.contains("paused N1, N3 and N4")
@@ -83,7 +86,7 @@ fn a_heal_that_ends_a_deadlock_belongs_to_the_same_failover() {
     let player = play("raft, nodes: 9", script, 9);
     assert_tells(
         &player,
-        &["split the network into 3 groups", "Blocked for 1,200 ms, until the scenario healed", "commit for 1,"],
+        &["split the network into 3 groups", "Blocked for 1,009 ms, until the scenario healed", "commit for 1,"],
     );
 }
 
@@ -125,7 +128,7 @@ fn zab_tells_a_closed_connection_from_a_silent_one() {
     assert_tells(&play("zab", "at: 5s, crash: leader", 9), &["connection to N5 closed", "had the higher ID"]);
     assert_tells(
         &play("zab", "at: 5s, isolate: leader", 9),
-        &["connection stayed open", "its timer ran out", "No write could commit"],
+        &["stepped down on its own", "connection stayed open", "its timer ran out"],
     );
     let script = "at: 3s, crash: 4; at: 4s, request: x=1; at: 5s, crash: 5; at: 5s, restart: 4";
     assert_tells(&play("zab", script, 9), &["N3 won", "N4"]);

@@ -15,15 +15,7 @@ fn a_replaced_broker_is_not_called_the_leader() {
     assert_tells(&player, &["N1 still thinks it leads, but can't commit."]);
     assert_eq!(headline(&words(&player), player.sim()).severity, Severity::Normal);
     player.advance(5 * SECOND);
-    assert_tells(
-        &player,
-        &[
-            "isolated leader N1",
-            "1,317 ms. It ended N1's session after 1,500 ms of silence, 183 ms of them before",
-            "N2 was appointed",
-            "N1 stepped down",
-        ],
-    );
+    assert_tells(&player, &["isolated leader N1", "It ended N1's session", "N2 was appointed", "N1 stepped down"]);
 }
 
 #[test]
@@ -55,7 +47,7 @@ fn no_successor_is_promised_while_the_service_is_down() {
 #[test]
 fn a_restarted_holder_waits_for_its_own_lease() {
     let player = play("lease, nodes: 1, settings: {preset: kubernetes}", "at: 20s, crash: 1; at: 21s, restart: 1", 60);
-    assert_tells(&player, &["no renewal for 15 s", "new identity", "its own old lease to expire"]);
+    assert_tells(&player, &["counted down 15 s", "new identity", "its own old lease to expire"]);
 }
 
 #[test]

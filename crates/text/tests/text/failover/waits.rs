@@ -50,7 +50,7 @@ fn a_standby_waits_from_its_own_expiry_until_its_next_check() {
 #[test]
 fn only_a_client_that_was_notified_credits_its_watch() {
     assert_tells(&play("zookeeper", "", 3), &["lowest sequence number"]);
-    assert_tells(&play("zookeeper", "at: 5s, crash: leader", 9), &["Its watch"]);
+    assert_tells(&play("zookeeper", "at: 5s, crash: leader", 9), &["A watch told it"]);
 }
 
 #[test]
@@ -78,4 +78,32 @@ fn the_announced_timeout_is_the_one_that_runs_out() {
             assert_eq!(announced, Some((detection.mark.at, detection.process)), "{cluster} at {at}");
         }
     }
+}
+
+fn phase_ids(player: &Player) -> Vec<&'static str> {
+    let facts = player.sim().facts();
+    facts.phases(facts.latest_failover().unwrap()).iter().map(|phase| phase.kind.id()).collect()
+}
+
+#[test]
+fn an_obstacle_counts_only_once_it_costs_time() {
+    let outage =
+        |until| play("lease", &format!("at: 5s, crash: leader; at: 5800ms, crash: S1; at: {until}, restart: S1"), 20);
+    assert_eq!(phase_ids(&outage("6500ms")), ["detection", "poll", "election"]);
+    assert_tells(&outage("12s"), &["Blocked for 6,200 ms", "noticed after"]);
+    let raft = play("raft, nodes: 2", "at: 5s, crash: leader; at: 7s, restart: 1; at: 7s, restart: 2", 12);
+    assert_eq!(phase_ids(&raft)[..2], ["detection", "blocked"]);
+    assert_tells(&raft, &["noticed after", "Blocked for"]);
+}
+
+#[test]
+fn a_broken_ring_is_blocked_until_its_repair_and_then_waits_for_a_timer() {
+    let player = play("ring, nodes: 4", "at: 5s, cut: {from: 2, to: 3}; at: 5s, crash: 4; at: 12s, heal: true", 20);
+    assert_eq!(phase_ids(&player)[..3], ["detection", "blocked", "retry"]);
+}
+
+#[test]
+fn zab_blames_a_winner_that_is_gone() {
+    let player = play("zab", "at: 5s, crash: 5; at: 5150ms, crash: 4", 12);
+    assert_tells(&player, &["crashed N4", "voted for N4", "N3 won"]);
 }

@@ -128,7 +128,7 @@ fn no_leader_is_explained_by_a_crashed_majority() {
     step_until(sim.as_mut(), "no leader", |sim| leader(sim).is_none());
     assert_eq!(run_question(sim.as_ref()), Question::Failover);
     let explanation = ask(sim.as_ref(), "raft", Question::Failover);
-    assert!(full_text(&explanation).contains("needs 3 of 5 and reaches 2"));
+    assert!(full_text(&explanation).contains("has 2 of 5 voters, and a leader needs 3"));
     assert!(cites(&explanation, 'R', 7));
     assert!(crashes.into_iter().all(|crash| links_to(&explanation, crash)), "each crash has a step");
 }
@@ -350,6 +350,6 @@ fn bully_with_a_quorum_explains_too_few_responses() {
     let until = sim.now() + 5 * SECOND;
     sim.run_until(until);
     let explanation = ask(sim.as_ref(), "bully", Question::Failover);
-    assert!(full_text(&explanation).contains("needs 3 of 5 and reaches 2"), "{}", full_text(&explanation));
+    assert!(full_text(&explanation).contains("has 2 of 5 voters, and a leader needs 3"), "{}", full_text(&explanation));
     assert!(cites(&explanation, 'B', 10));
 }

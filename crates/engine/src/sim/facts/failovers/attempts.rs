@@ -3,7 +3,7 @@
 use super::fault_log::FaultLog;
 use super::injected_faults::Faults;
 use super::obstacle::{can_compete, takes_part};
-use super::{Choice, Failover, Head, Mark};
+use super::{Choice, Failover, Head, Mark, Stall};
 use crate::sim::facts::step::has_purpose;
 use crate::sim::facts::{Candidacies, Candidacy, Motive, Step};
 use crate::sim::network::message::{Purpose, Shape};
@@ -39,6 +39,8 @@ pub struct Attempt {
 pub enum Defeat {
     /// It crashed, paused or was cut off from the service.
     Unavailable,
+    /// The others voted for it, and then couldn't reach it.
+    ChosenInAbsence,
     /// It was connected to only this many voters, counting itself.
     NoQuorum(usize),
     /// Its turn came for a session from before its restart.
@@ -75,6 +77,7 @@ impl Defeat {
     pub fn id(self) -> &'static str {
         match self {
             Defeat::Unavailable => "unavailable",
+            Defeat::ChosenInAbsence => "chosen_in_absence",
             Defeat::NoQuorum(_) => "no_quorum",
             Defeat::OldSession => "old_session",
             Defeat::LostVotes(_) => "lost_votes",
@@ -114,6 +117,15 @@ impl Failover {
             self.dropped_attempts += 1;
         }
         self.attempts.push(attempt);
+    }
+
+    /// Whether an attempt only ran out its timer during an obstacle or just after it. The obstacle explains its failure.
+    pub(super) fn is_stalled(&self, attempt: &Attempt) -> bool {
+        let began_in =
+            |stall: &Stall| stall.began <= attempt.began && stall.ended.is_none_or(|end| attempt.began <= end);
+        matches!(attempt.defeat, Some((_, Defeat::Unfinished)))
+            && attempt.faults.is_empty()
+            && self.stalls.iter().any(began_in)
     }
 
     /// Takes back a result that didn't last.
@@ -251,8 +263,20 @@ impl Failover {
     }
 
     /// Records that `node` has given up on an election that all candidates share.
-    pub(super) fn restart_election(&mut self, sim: &dyn Simulation, log: &FaultLog, node: ProcessId) {
+    pub(super) fn restart_election(
+        &mut self,
+        sim: &dyn Simulation,
+        log: &FaultLog,
+        node: ProcessId,
+        chosen: Option<ProcessId>,
+    ) {
         let began = self.election_start().unwrap_or(self.began);
+        self.chosen = None;
+        if let Some(absent) = chosen.filter(|&chosen| !sim.node(node).connected_nodes().contains(chosen)) {
+            let faults = log.separating(sim, node, &|peer| peer == absent);
+            let defeat = Some((Mark::now(sim), Defeat::ChosenInAbsence));
+            return self.add_attempt(Attempt { defeat, faults, ..Attempt::new(absent, None, began) });
+        }
         let is_electoral =
             |flight: &Flight| flight.sent_at >= began.at && has_purpose(sim, flight.message.kind, Purpose::Election);
         let (lost, mut faults) = log.losses(sim, &is_electoral);
@@ -266,7 +290,6 @@ impl Failover {
                 faults.add(Some(fault));
             }
         }
-        self.chosen = None;
         self.add_attempt(Attempt { defeat: Some((Mark::now(sim), defeat)), faults, ..Attempt::new(node, None, began) });
     }
 }

@@ -107,15 +107,24 @@ impl Failover {
         self.stalls.last().filter(|stall| stall.ended.is_none())
     }
 
-    /// The attempts that failed, each with its defeat.
+    /// The attempts that failed for a reason of their own, each with its defeat.
     pub fn defeats(&self) -> impl DoubleEndedIterator<Item = (&Attempt, Mark, Defeat)> + Clone {
-        self.attempts.iter().filter_map(|attempt| attempt.defeat.map(|(mark, defeat)| (attempt, mark, defeat)))
+        self.attempts
+            .iter()
+            .filter(|attempt| !self.is_stalled(attempt))
+            .filter_map(|attempt| attempt.defeat.map(|(mark, defeat)| (attempt, mark, defeat)))
     }
 
     /// When the first attempt failed, or the first stall that has ended began.
     pub fn first_setback(&self) -> Option<Mark> {
-        let stalls = self.stalls.iter().filter(|stall| stall.ended.is_some() && !self.is_recovery());
+        let has_delayed = !self.is_recovery() && (self.detection.is_some() || self.win.is_some());
+        let stalls = self.stalls.iter().filter(|stall| stall.ended.is_some() && has_delayed);
         stalls.map(|stall| stall.began).chain(self.defeats().map(|(_, mark, _)| mark)).min()
+    }
+
+    /// Whether an obstacle delayed the detection, so that it is told first.
+    pub fn is_detected_late(&self) -> bool {
+        self.first_setback().zip(self.detection).is_some_and(|(setback, detection)| setback < detection.mark)
     }
 
     /// The campaign that has just lost, while the cluster waits for the next one.

@@ -3,7 +3,7 @@
 use super::cause::reaches_working_server;
 use super::fault_log::FaultLog;
 use super::injected_faults::Faults;
-use super::{Failover, Mark};
+use super::{Detection, Failover, Mark};
 use crate::sim::{Exclusion, Micros, NodeSet, ProcessId, Simulation};
 
 /// A period in which no attempt to take over could succeed.
@@ -145,7 +145,25 @@ impl Failover {
             _ => Faults::default(),
         };
         faults.add(log.current.as_ref());
-        self.stalls.push(Stall { began: Mark::now(sim), ended: None, obstacle, faults, repairs: Faults::default() });
+        // Some obstacles show only in the election that they make fail.
+        let doomed = self
+            .attempts
+            .last()
+            .filter(|it| matches!(obstacle, Obstacle::Bypassed(_)) && sim.facts().last_fault_at() <= it.began.at);
+        let began = doomed.map_or(Mark::now(sim), |attempt| attempt.began);
+        self.stalls.push(Stall { began, ended: None, obstacle, faults, repairs: Faults::default() });
+    }
+
+    /// An obstacle costs no time while the timeout that detects the failure has to run out anyway.
+    pub(super) fn discount_stalls(&mut self, sim: &dyn Simulation, detection: Detection) {
+        let is_prompt = sim.now() <= self.began.at + 2 * sim.failover_rules().timeout;
+        let Some(timeout) = detection.means.timeout().filter(|_| is_prompt) else { return };
+        let own_countdown = sim.inspect(detection.process).leader_expiry.filter(|_| detection.process.is_node());
+        let (start, end) = own_countdown.unwrap_or((sim.now().saturating_sub(timeout), sim.now()));
+        self.stalls.retain(|stall| stall.ended.is_none_or(|ended| ended.at <= start || end <= ended.at));
+        if let Some(stall) = self.stalls.last_mut().filter(|stall| stall.ended.is_none()) {
+            stall.began = detection.mark;
+        }
     }
 
     pub(super) fn end_stall(&mut self, sim: &dyn Simulation, log: &FaultLog) {

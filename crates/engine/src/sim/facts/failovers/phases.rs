@@ -22,9 +22,9 @@ pub enum PhaseKind {
     FailedAttempt,
     /// The wait for the next attempt.
     Retry,
-    /// The attempt that won or is in progress, until the cluster works again.
+    /// The attempt that won or is in progress.
     Election,
-    /// A candidate waited for these nodes, which didn't answer.
+    /// A candidate or the service waited for these nodes, which didn't answer.
     Unanswered(NodeSet),
     /// The lease had run out, but the node that noticed had yet to check it.
     Poll,
@@ -34,6 +34,8 @@ pub enum PhaseKind {
     Finalization,
     /// The chosen node brought its followers up to date.
     Synchronization,
+    /// The winner's first messages were on their way to a quorum.
+    Announcement,
 }
 
 impl PhaseKind {
@@ -51,6 +53,7 @@ impl PhaseKind {
             PhaseKind::Notification => "notification",
             PhaseKind::Finalization => "finalization",
             PhaseKind::Synchronization => "synchronization",
+            PhaseKind::Announcement => "announcement",
         }
     }
 }
@@ -59,9 +62,13 @@ impl PhaseKind {
 const MAX_PHASES: usize = 7;
 
 impl Failover {
+    fn last_defeat(&self) -> Option<Mark> {
+        self.attempts.iter().filter_map(|attempt| Some(attempt.defeat?.0)).max()
+    }
+
     /// When the election that the candidates share began, or began again.
     pub(super) fn election_start(&self) -> Option<Mark> {
-        let last_defeat = self.defeats().map(|(_, mark, _)| mark).max();
+        let last_defeat = self.last_defeat();
         Some(self.detection?.mark).max(last_defeat).max(self.stalls.last().and_then(|stall| stall.ended))
     }
 }
@@ -125,12 +132,13 @@ impl Facts<'_> {
             add(PhaseKind::Blocked, stall.began.at, stall.ended.map_or(end, |mark| mark.at));
         }
         // A wait in an attempt that failed is part of that attempt.
-        let last_defeat = failover.defeats().map(|(_, mark, _)| mark.at).max().unwrap_or(0);
+        let last_defeat = failover.last_defeat().unwrap_or_default().at;
         for wait in &failover.waits {
             add(wait.kind, wait.from.max(last_defeat), wait.until);
         }
         add(PhaseKind::Detection, 0, failover.detection.map_or(end, |detection| detection.mark.at));
         add(PhaseKind::Synchronization, failover.chosen.map_or(end, |mark| mark.at), end);
+        add(PhaseKind::Announcement, failover.win.as_ref().map_or(end, |win| win.mark.at), end);
         let counts_votes = failover.attempts.iter().any(|attempt| attempt.asks_for.is_some());
         let start = if counts_votes {
             failover.leading_attempt().map(|attempt| attempt.began)
@@ -142,9 +150,16 @@ impl Facts<'_> {
         }
         for attempt in &failover.attempts {
             match attempt.defeat {
+                Some(_) if failover.is_stalled(attempt) => {}
+                Some((mark, _)) if self.sim.has_service() => {
+                    add(PhaseKind::Unanswered(attempt.node.into()), attempt.began.at, mark.at)
+                }
                 Some((mark, _)) => add(PhaseKind::FailedAttempt, attempt.began.at, mark.at),
                 None => add(PhaseKind::Election, attempt.began.at, end),
             }
+        }
+        if let Some(stall) = failover.stalls.first().filter(|_| !counts_votes && !self.sim.has_service()) {
+            add(PhaseKind::FailedAttempt, 0, stall.began.at);
         }
         spans
     }

@@ -46,6 +46,8 @@ struct News {
     winner: Option<ProcessId>,
     passes_turn: bool,
     restarts: bool,
+    /// The node that the abandoned election had chosen.
+    abandoned: Option<ProcessId>,
     /// Whether no failover was open before.
     begins: bool,
     is_outage: bool,
@@ -125,6 +127,7 @@ impl FailoverTracker {
             winner: sim.facts().last_elected().filter(|_| has_winner),
             passes_turn: false,
             restarts: false,
+            abandoned: None,
             begins: false,
             is_outage: is_outage && sim.has_node_quorums() && !self.has_silent_followers,
         };
@@ -146,7 +149,10 @@ impl FailoverTracker {
                 self.choice = Some((node, choice));
                 means = own;
             }
-            Some(Signal::Restarted) => news.restarts = true,
+            Some(Signal::Restarted(chosen)) => {
+                news.restarts = true;
+                news.abandoned = chosen;
+            }
             None => {}
         }
         news.detection = means.map(|means| Detection { mark: Mark::now(sim), process, means }).or(news.detection);

@@ -38,7 +38,7 @@ impl FailoverTracker {
             if self.restarted.is_empty() || self.restarted.contains(node) {
                 self.restarted = NodeSet::default();
                 self.choice = None;
-                failover.restart_election(sim, &self.log, node);
+                failover.restart_election(sim, &self.log, node, news.abandoned);
             }
             self.restarted.insert(node);
         }
@@ -106,6 +106,7 @@ impl FailoverTracker {
         let is_leftover = has_no_ranking(sim) && matches!(detection.means, Means::Message(_));
         let means = if is_leftover { Means::AlreadyElecting } else { detection.means };
         failover.detection = Some(Detection { means, ..detection });
+        failover.discount_stalls(sim, detection);
         // Without quorums, one follower's timeout starts an election, so an earlier fault behind it counts too.
         if let Some(suspicion) = self.suspicions.held(detection.process, sim.now()).filter(|_| has_no_ranking(sim)) {
             for fault in suspicion.cause.faults.all().iter().filter(|it| it.mark < failover.began && it.cuts_one_link())
