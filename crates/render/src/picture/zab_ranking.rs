@@ -1,6 +1,6 @@
 //! Ranks the servers in a Zab election by epoch, zxid and server ID.
 
-use conclave_engine::sim::{Inspection, ProcessId, ServerRank, Simulation, Value};
+use conclave_engine::sim::{Inspection, ProcessId, ServerRank, Simulation, Value, sort_by_key};
 use conclave_text::headline::reachable_voters;
 
 /// The field (epoch, zxid or server ID) that decides which of two Zab votes wins.
@@ -37,7 +37,7 @@ pub fn ranking(sim: &dyn Simulation, inspections: &[Inspection]) -> Vec<ServerRa
     }
     let eligible = connected(sim, inspections).filter(|&(node, _)| has_weight(sim, node));
     let mut ranks: Vec<ServerRank> = eligible.filter_map(|(_, server)| server.rank).collect();
-    ranks.sort_by_key(|rank| std::cmp::Reverse(*rank));
+    sort_by_key(&mut ranks, |rank| std::cmp::Reverse(*rank));
     ranks
 }
 

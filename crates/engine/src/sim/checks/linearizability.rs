@@ -32,7 +32,9 @@ pub struct LinearizabilityReport {
 /// Checks the client history for linearizability and reports each completed read that returned a stale value.
 pub fn check_linearizability(clients: &ClientHistory) -> LinearizabilityReport {
     let reads = clients.all().filter(|(_, request)| matches!(request.outcome, RequestOutcome::Read { found: Some(_) }));
-    let keys: BTreeSet<u64> = reads.map(|(_, read)| read.value).collect();
+    let mut keys: Vec<u64> = reads.map(|(_, read)| read.value).collect();
+    sort_by_key(&mut keys, |&key| key);
+    keys.dedup();
     let mut report = LinearizabilityReport::default();
     for key in keys {
         let history = KeyHistory::new(clients, ShortText::from_u64(key));
@@ -116,7 +118,9 @@ impl KeyHistory {
         let mut events: Vec<(EventId, bool, usize)> =
             invocations.chain(completions.filter(|&(event, ..)| event < EventId::MAX)).collect();
         sort_by_key(&mut events, |&item| item);
-        let mut states = BTreeSet::from([SearchState { value: 0, last_write_at: 0, linearized: BTreeSet::new() }]);
+        // Collecting into a set would add a sorting routine to the web app's first download.
+        let mut states = BTreeSet::new();
+        states.insert(SearchState { value: 0, last_write_at: 0, linearized: BTreeSet::new() });
         let mut in_progress = BTreeSet::new();
         let mut stale_reads = Vec::new();
         for (now, is_completion, index) in events {
@@ -130,7 +134,8 @@ impl KeyHistory {
                         }
                         state
                     };
-                    states = states.into_iter().map(linearize_read).collect();
+                    let previous = std::mem::take(&mut states);
+                    states.extend(previous.into_iter().map(linearize_read));
                 }
                 continue;
             }
