@@ -54,6 +54,7 @@ failover-dropped-messages = { $count } Nachrichten verworfen
 failover-cut-links = { $count } Verbindungen getrennt
 failover-split-network = das Netzwerk in { $count } Gruppen geteilt
 failover-cut-off = { $nodes } abgeschnitten
+failover-cut-from-service = { $node } von { $service } getrennt
 failover-started = Der Cluster startete
 failover-random-pause = { $node } stand eine Weile still
 failover-packet-loss = Das Netzwerk verlor Pakete
@@ -219,6 +220,7 @@ failover-defeat-no-quorum =
        *[other] erreichten je
     } nur { $reached } der { $needed } nötigen Stimmberechtigten
 failover-defeat-absent = wer für { $node } gestimmt hatte, wartete vergeblich auf ihn
+failover-defeat-overtaken = { $node } wurde von { $rival } überholt ({ $term_word } zu niedrig)
 failover-obstacle-none-running =
     kein Knoten { $past ->
         [true] lief
@@ -315,7 +317,7 @@ failover-head-higher-id = Seine höhere ID entschied zwischen zwei gleichen Ball
 failover-choice-votes = { $head }, und er bekam die Mehrheit: { $count } von { $total } { $unit }.
 failover-choice-epoch = Seine Historie war die neueste: Epoche { $own } gegenüber { $other } bei { $rival }.
 failover-choice-zxid = Seine letzte Transaktion war die neueste: zxid { $own } gegenüber { $other } bei { $rival }.
-failover-choice-server-id = Die Server stimmen für das neueste Log: Er lag gleichauf mit { $rival } und hatte die höhere ID.
+failover-choice-server-id = Die Server stimmen für das neueste Log, und bei Gleichstand gewann seine höhere ID.
 failover-choice-highest-id =
     { $higher ->
         [0] Er hat die höchste ID.
@@ -348,7 +350,7 @@ failover-choice-synchronous = Er war der synchrone Standby.
 failover-choice-only-replica = Kein anderes Replikat bewarb sich.
 failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-Ahead-Log (WAL) als { $rival }.
 failover-choice-priority = Er hatte so viele Daten wie { $rival } und eine höhere failover_priority.
-failover-choice-first-of-equals = Er fragte die anderen Knoten, fand keinen mit mehr Daten und holte den Leader-Key zuerst.
+failover-choice-first-of-equals = Kein Knoten, der ihm antwortete, hatte mehr Daten, und seine Anfrage nach dem Leader-Key kam zuerst an die Reihe.
 failover-choice-unstated = Er erklärte sich zum Leader.
 failover-choice-first-to-notice = Er fragte die Lease als Erster nach Ablauf seines eigenen Countdowns ab.
 failover-passed-over =
@@ -357,6 +359,7 @@ failover-passed-over =
         [unregistered] { $node } wurde nicht gefragt, weil sein Member-Key abgelaufen war.
        *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
     }
+failover-absent-divided = seine Rivalen erreichten zu wenige
 failover-absent = Nicht im Rennen: { $nodes }.
 failover-absence =
     { $nodes } ({ $state ->

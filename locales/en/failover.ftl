@@ -54,6 +54,7 @@ failover-dropped-messages = dropped { $count } messages
 failover-cut-links = cut { $count } links
 failover-split-network = split the network into { $count } groups
 failover-cut-off = cut off { $nodes }
+failover-cut-from-service = cut { $node } off from { $service }
 failover-started = The cluster started
 failover-random-pause = { $node } stalled for a while
 failover-packet-loss = The network lost packets
@@ -128,7 +129,7 @@ failover-means-expired =
     { $service ->
         [database] The leader key expired: its { $timeout } had been running since the last renewal.
         [lock] The lease expired: its { $timeout } had been running since the last renewal.
-        [queue] It ended { $leader }'s session and deleted its znode, at the first tick { $timeout } after { $leader }'s last heartbeat.
+        [queue] It ended { $leader }'s session and deleted its znode, at its first check { $timeout } after { $leader }'s last heartbeat.
        *[partition] It ended { $leader }'s session, whose { $timeout } had been running since the last heartbeat.
     }
 failover-means-old-session =
@@ -219,6 +220,7 @@ failover-defeat-no-quorum =
        *[other] each reach
     } only { $reached } of the { $needed } voters needed
 failover-defeat-absent = the servers that had voted for { $node } couldn't join it, and voted again
+failover-defeat-overtaken = { $rival }'s higher { $term_word } overtook { $node }'s
 failover-obstacle-none-running =
     no node { $past ->
         [true] was
@@ -315,7 +317,7 @@ failover-head-higher-id = Its higher ID broke a tie between two ballots
 failover-choice-votes = { $head }, and it got a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
-failover-choice-server-id = The servers vote for the newest log: it tied with { $rival }, and had the higher ID.
+failover-choice-server-id = The servers vote for the newest log, and it had the highest ID of those that tied.
 failover-choice-highest-id =
     { $higher ->
         [0] It has the highest ID.
@@ -325,7 +327,7 @@ failover-choice-discovered = It ranked highest among the nodes that answered a r
 failover-choice-standby = It was first in line, and appointed itself without asking any other node.
 failover-choice-queue =
     { $was_notified ->
-        [true] A watch told it that the znode ahead was gone, which left its #{ $sequence } as the lowest number.
+        [true] A watch told it that the znode ahead was gone, so its own znode (#{ $sequence }) was first.
        *[false] Its znode had the lowest sequence number ({ $sequence }).
     }
 failover-choice-kept-session = It reconnected before its session expired.
@@ -348,7 +350,7 @@ failover-choice-synchronous = It was the synchronous standby.
 failover-choice-only-replica = No other replica competed.
 failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.
 failover-choice-priority = It had as much data as { $rival }, and a higher failover_priority.
-failover-choice-first-of-equals = It asked the other nodes, found none with more data, and claimed the leader key first.
+failover-choice-first-of-equals = No node that answered it had more data, and its claim to the leader key was handled first.
 failover-choice-unstated = It declared itself the leader.
 failover-choice-first-to-notice = It was the first to check the lease after its own countdown had ended.
 failover-passed-over =
@@ -357,6 +359,7 @@ failover-passed-over =
         [unregistered] { $node } wasn't asked, because its member key had expired.
        *[unreachable] { $node } had more data but didn't answer.
     }
+failover-absent-divided = its rivals reached too few
 failover-absent = { $nodes } couldn't compete.
 failover-absence =
     { $nodes } ({ $state ->
@@ -418,7 +421,7 @@ failover-cost-lingers =
     }
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
-failover-cost-other-winners = { $nodes } missed the result and claimed the win too
+failover-cost-other-winners = { $nodes } heard from no better candidate, and claimed the win too
 failover-cost-late-outage = No leader worked for { $time } of the { $total }.
 
 ## Where the time went
@@ -443,7 +446,7 @@ failover-phase =
         [poll] Until its next check
         [blocked] Blocked
         [failed_attempt] Failed attempt
-        [retry] Waiting again
+        [retry] Waiting to retry
         [notification] Watch notification
         [unanswered] Waiting for { $nodes }
         [finalization] Wait for late votes

@@ -89,7 +89,9 @@ impl OpenRun {
         if changes.steps > 0 || changes.role_states {
             self.announce_progress();
         }
-        let is_urgent = changes.role_states || changes.verdicts || !self.is_playing;
+        // In slow motion, a vote count that lags behind the picture would be noticed.
+        let is_urgent =
+            self.is_slowed && changes.steps > 0 || changes.role_states || changes.verdicts || !self.is_playing;
         let refresh = self.throttle.next_refresh(tenth, is_urgent);
         self.update.refresh = self.update.refresh.max(refresh);
         if refresh == Refresh::All {

@@ -3,9 +3,7 @@
 use super::{Row, RowKind, Teller};
 use crate::formatting::format_node_set;
 use crate::lookup::sentence_case;
-use crate::step_down::describe_cause;
 use crate::t;
-use conclave_engine::sim::facts::StepDownCause;
 use conclave_engine::sim::facts::failovers::{Mark, Problem, Silence};
 
 impl Teller<'_> {
@@ -15,21 +13,10 @@ impl Teller<'_> {
         Row::new(RowKind::Cause, Some(self.failover.began), title, sentences)
     }
 
-    /// How the old leader gave up before there was a new one. A later step-down is part of the cost.
     fn describe_step_down(&self) -> Option<String> {
         let cost = self.sim.facts().cost(self.failover);
-        let step_down = cost.step_down.filter(|_| cost.lingering.is_none() && !self.failover.is_reunion())?;
-        let node = step_down.node;
-        if self.failover.detection.is_some_and(|detection| detection.process == node) {
-            return None;
-        }
-        let is_cut_off = matches!(self.failover.cause.problem, Problem::NoService | Problem::NoQuorum { .. });
-        Some(match step_down.cause {
-            StepDownCause::LostQuorum { .. } | StepDownCause::Stated(_) if is_cut_off => {
-                t!("failover-gave-up", time = self.time_until(Mark { at: step_down.at, event: step_down.step }))
-            }
-            cause => t!("headline-stepped-down", node, reason = describe_cause(self.words, self.sim, cause)),
-        })
+        let step_down = cost.step_down.filter(|_| cost.gave_up && !self.has_noticed_itself())?;
+        Some(t!("failover-gave-up", time = self.time_until(Mark { at: step_down.at, event: step_down.step })))
     }
 
     fn title_without_faults(&self) -> String {

@@ -111,7 +111,11 @@ impl Teller<'_> {
         if cost.ended_overlap.is_some() {
             return self.describe_overlap(cost).filter(|_| cost.outage > 0);
         }
-        let tenure = cost.lingering?;
+        let Some(tenure) = cost.lingering else {
+            let step_down = cost.step_down.filter(|_| !cost.gave_up && !self.has_noticed_itself())?;
+            let reason = describe_cause(self.words, self.sim, step_down.cause);
+            return Some(t!("headline-stepped-down", node = step_down.node, reason));
+        };
         let leader = tenure.process;
         let Some(until) = tenure.until else {
             let state = match self.sim.node(leader) {

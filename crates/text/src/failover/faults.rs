@@ -5,7 +5,7 @@ use crate::action_text::describe_fault;
 use crate::formatting::{format_list, format_node_set};
 use crate::t;
 use conclave_engine::sim::facts::failovers::Faults;
-use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, NodeSet, Target};
+use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, NodeSet, ProcessId, Target};
 
 /// More kinds of fault than this are only counted. Details lists them.
 const MAX_CLAUSES: usize = 3;
@@ -54,6 +54,9 @@ impl Teller<'_> {
         }
         match &action.fault {
             Fault::Drop(_) if actions.len() > 1 => t!("failover-dropped-messages", count = actions.len()),
+            Fault::CutLink { .. } if let Some(node) = self.cut_from_service(actions) => {
+                t!("failover-cut-from-service", node, service = self.service_name())
+            }
             Fault::CutLink { .. } if actions.len() > 1 => t!("failover-cut-links", count = actions.len()),
             Fault::Partition(groups) if groups.len() > 2 => t!("failover-split-network", count = groups.len()),
             Fault::Partition(groups) if let Some(nodes) = self.smaller_side(groups) => {
@@ -62,6 +65,19 @@ impl Teller<'_> {
             }
             fault => describe_fault(self.words, self.sim, fault, action.target.map(Target::Process)),
         }
+    }
+
+    /// The node that these actions cut from all servers of an ensemble. The picture draws those links as one.
+    fn cut_from_service(&self, actions: &[&Action]) -> Option<ProcessId> {
+        let topology = self.sim.topology();
+        let is_cut = |node, server| {
+            let ends = [node, server].map(Target::Process);
+            actions.iter().any(
+                |it| matches!(it.fault, Fault::CutLink { from, to, .. } if ends == [from, to] || ends == [to, from]),
+            )
+        };
+        let has_one_each = topology.servers > 1 && actions.len() == usize::from(topology.servers);
+        topology.nodes().find(|&node| has_one_each && topology.servers().all(|server| is_cut(node, server)))
     }
 
     /// The nodes that a partition in two separates from the service, or else from most other nodes.

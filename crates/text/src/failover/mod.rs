@@ -159,6 +159,11 @@ impl Teller<'_> {
         format_duration(printed_span(self.failover.began.at, mark.at))
     }
 
+    /// Whether the old leader's step-down is the detection, so that no other row has to tell it.
+    fn has_noticed_itself(&self) -> bool {
+        self.failover.detection.is_some_and(|detection| Some(detection.process) == self.failover.previous)
+    }
+
     fn old_leader(&self) -> String {
         self.failover.previous.map(|leader| leader.to_string()).unwrap_or_default()
     }

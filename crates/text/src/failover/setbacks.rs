@@ -1,7 +1,7 @@
 //! The rows that say what failed, and what is still missing.
 
 use super::{Row, RowKind, Teller};
-use crate::formatting::{format_duration, format_node_set, printed_span};
+use crate::formatting::{format_duration, format_node_set, printed_span, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::sim::facts::failovers::{Attempt, Defeat, Faults, Mark, Obstacle, Stall};
@@ -34,7 +34,7 @@ impl Teller<'_> {
                 }
             }
             (None, Some(&(attempt, _, defeat))) if count == 1 => self.defeat_title(attempt, defeat),
-            _ => t!("failover-attempts-failed", count),
+            _ => t!("failover-attempts-failed", count = spell_count(count)),
         };
         Some(Row::new(RowKind::Setbacks, Some(mark), title, sentences))
     }
@@ -112,6 +112,9 @@ impl Teller<'_> {
             }
             Defeat::Outvoted => t!("failover-defeat-outvoted", nodes = format_node_set(losers)),
             Defeat::SplitVote(rivals) => t!("failover-defeat-split", rivals = format_node_set(rivals), needed),
+            Defeat::Preempted if let Some(rival) = self.failover.overtaker(attempt) => {
+                t!("failover-defeat-overtaken", node, rival, term_word = self.words.term_word())
+            }
             Defeat::Preempted => t!("failover-defeat-preempted", node, term_word = self.words.term_word()),
             Defeat::Refused(voters, reason) => {
                 t!(

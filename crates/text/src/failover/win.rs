@@ -50,7 +50,7 @@ impl Teller<'_> {
                     other = format_zxid(&runner_up)
                 )
             }
-            Choice::Rank { runner_up, .. } => t!("failover-choice-server-id", rival = runner_up.server),
+            Choice::Rank { .. } => t!("failover-choice-server-id").into(),
             Choice::HighestId(higher) if !higher.is_empty() && !self.failover.is_reunion() => {
                 self.words.name("failover", "highest_id")
             }
@@ -88,6 +88,11 @@ impl Teller<'_> {
             self.sim.facts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over())
         {
             return t!("failover-passed-over", node, reason);
+        }
+        let faults =
+            self.failover.defeats().fold(win.faults.clone(), |faults, (attempt, ..)| faults.without(&attempt.faults));
+        if let Some(faults) = self.name_later_faults(&faults) {
+            return t!("failover-result-of", faults, clause = t!("failover-absent-divided"));
         }
         let states = [
             (Absence::Down, "down"),

@@ -45,7 +45,7 @@ impl Explainer<'_> {
             (RowKind::Cause, _) => {
                 self.add_faults(&failover.cause.faults);
                 let cost = self.sim.facts().cost(failover);
-                self.add_step_down(cost.step_down.filter(|_| cost.lingering.is_none()));
+                self.add_step_down(cost.step_down.filter(|_| cost.gave_up));
             }
             (RowKind::Detection, Some(mark)) => {
                 self.add_step(mark);

@@ -51,14 +51,22 @@ fn compare(sim: &dyn Simulation, node: ProcessId) -> Option<Choice> {
     Some(Choice::Rank { own, runner_up })
 }
 
-fn obstacle(sim: &dyn Simulation, _: &Failover) -> Option<Obstacle> {
+fn obstacle(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
     if sim.network().cut_count == 0 {
         return None;
     }
     let able = sim.nodes_where(|node| sim.members().may_vote(node.id()) && node.reaches_quorum());
+    let is_heard = |favorite| !(sim.node(favorite).connected_nodes() & able).is_empty();
+    // Each new round starts with other votes, but ends the same way unless a server settles on one that can win.
+    if let Some(obstacle @ Obstacle::UnreachableFavorite(favorite)) = failover.current_stall().map(|it| it.obstacle)
+        && !able.contains(favorite)
+        && is_heard(favorite)
+        && sim.nodes().all(|node| node.known_leader().is_none_or(|leader| !able.contains(leader)))
+    {
+        return Some(obstacle);
+    }
     let vote_of = |node| sim.inspect(node).proposed_leader.map(|vote| vote.candidate);
     let favorite = vote_of(able.nodes().next()?).filter(|&favorite| !able.contains(favorite))?;
-    let is_heard = !(sim.node(favorite).connected_nodes() & able).is_empty();
-    (is_heard && able.nodes().all(|node| vote_of(node) == Some(favorite)))
+    (is_heard(favorite) && able.nodes().all(|node| vote_of(node) == Some(favorite)))
         .then_some(Obstacle::UnreachableFavorite(favorite))
 }

@@ -39,7 +39,7 @@ fn split_votes_share_one_row() {
     let player = play("raft", "at: 5s, crash: leader; at: 12s, isolate: leader", 14);
     assert_tells(
         &player,
-        &["2 attempts failed.", "split the vote", "N3 won term 5.", "No write could commit for 640 ms."],
+        &["Two attempts failed.", "split the vote", "N3 won term 5.", "No write could commit for 640 ms."],
     );
 }
 
@@ -125,7 +125,7 @@ fn a_stale_log_loses_and_is_overwritten() {
 
 #[test]
 fn zab_tells_a_closed_connection_from_a_silent_one() {
-    assert_tells(&play("zab", "at: 5s, crash: leader", 9), &["connection to N5 closed", "had the higher ID"]);
+    assert_tells(&play("zab", "at: 5s, crash: leader", 9), &["connection to N5 closed", "had the highest ID"]);
     assert_tells(
         &play("zab", "at: 5s, isolate: leader", 9),
         &["stepped down on its own", "connection stayed open", "its timer ran out"],
@@ -257,4 +257,12 @@ fn a_ring_that_bypasses_its_highest_node_is_blocked_until_it_heals() {
     let script = "at: 3s, cut: {from: 3, to: 4}; at: 3s, crash: 2; at: 3s, crash: 5; at: 12s, heal: true";
     assert_tells(&play("ring", script, 11), &["No node can take over", "ring skips N4"]);
     assert_tells(&play("ring", script, 20), &["until the scenario healed the network", "ring skipped N4", "N4 won"]);
+}
+
+#[test]
+fn a_cut_that_leaves_one_possible_winner_is_named() {
+    for (from, to) in [(1, 3), (1, 4), (3, 4)] {
+        let script = format!("at: 5s, cut: {{from: {from}, to: {to}}}; at: 5s, partition: [[1, 3, 4], [2, 5]]");
+        assert_tells(&play("raft", &script, 60), &[&format!("cut the link between N{from} and N{to}")]);
+    }
 }

@@ -73,3 +73,9 @@ fn strict_fencing_gives_its_real_reason() {
     let details = headline(&words(&player), player.sim()).details;
     assert!(details.contains("token 1 is not higher than 1"), "{details}");
 }
+
+#[test]
+fn the_cuts_to_all_servers_are_told_as_one() {
+    let cuts = [1, 2, 3].map(|server| format!("at: 5s, cut: {{from: 2, to: S{server}}}"));
+    assert_tells(&play("zookeeper", &cuts.join(";"), 9), &["cut N2 off from ZooKeeper"]);
+}

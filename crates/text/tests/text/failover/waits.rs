@@ -99,11 +99,21 @@ fn an_obstacle_counts_only_once_it_costs_time() {
 #[test]
 fn a_broken_ring_is_blocked_until_its_repair_and_then_waits_for_a_timer() {
     let player = play("ring, nodes: 4", "at: 5s, cut: {from: 2, to: 3}; at: 5s, crash: 4; at: 12s, heal: true", 20);
-    assert_eq!(phase_ids(&player)[..3], ["detection", "blocked", "retry"]);
+    assert_eq!(phase_ids(&player), ["blocked", "retry", "election"]);
+    assert_tells(&player, &["Blocked for 5,059 ms"]);
 }
 
 #[test]
 fn zab_blames_a_winner_that_is_gone() {
     let player = play("zab", "at: 5s, crash: 5; at: 5150ms, crash: 4", 12);
     assert_tells(&player, &["crashed N4", "voted for N4", "N3 won"]);
+}
+
+#[test]
+fn zab_stays_blocked_between_its_rounds_and_names_the_faults() {
+    let mut player = play("zab", "at: 5s, cut: {from: 3, to: 4}; at: 5s, crash: 1; at: 5s, crash: 5", 6);
+    for _ in 0..500 {
+        player.advance(10 * MILLISECOND);
+        assert_tells(&player, &["No node can take over.", "between N3 and N4 and crashed N1", "voting for N4"]);
+    }
 }

@@ -121,11 +121,9 @@ impl Failover {
 
     /// Whether an attempt only ran out its timer during an obstacle or just after it. The obstacle explains its failure.
     pub(super) fn is_stalled(&self, attempt: &Attempt) -> bool {
-        let began_in =
-            |stall: &Stall| stall.began <= attempt.began && stall.ended.is_none_or(|end| attempt.began <= end);
-        matches!(attempt.defeat, Some((_, Defeat::Unfinished)))
-            && attempt.faults.is_empty()
-            && self.stalls.iter().any(began_in)
+        let Some((failed, Defeat::Unfinished)) = attempt.defeat else { return false };
+        let overlaps = |stall: &Stall| stall.began <= failed && stall.ended.is_none_or(|end| attempt.began <= end);
+        attempt.faults.is_empty() && self.stalls.iter().any(overlaps)
     }
 
     /// Takes back a result that didn't last.
@@ -148,7 +146,12 @@ impl Failover {
         is_new: bool,
     ) {
         for node in sim.topology().nodes().filter(|&node| is_new || step.process == Some(node)) {
-            let is_current = |one: &&Candidacy| one.step == Mark::now(sim).event || is_new && can_still_win(sim, one);
+            let has_deposed = step
+                .delivery
+                .is_some_and(|it| it.message.from == node && has_purpose(sim, it.message.kind, Purpose::Candidacy));
+            let is_current = |one: &&Candidacy| {
+                one.step == Mark::now(sim).event || is_new && (has_deposed || can_still_win(sim, one))
+            };
             if let Some(candidacy) = candidacies.latest_of(node).filter(is_current) {
                 self.add_campaign(sim, step, candidacy);
             }

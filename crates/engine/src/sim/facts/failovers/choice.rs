@@ -12,6 +12,8 @@ pub struct Win {
     pub choice: Choice,
     /// The nodes that might have won instead, apart from the old leader and those cut off along with it.
     pub absent: Vec<(ProcessId, Absence)>,
+    /// The faults that divided its voters, so that none of them could win instead.
+    pub faults: Faults,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,7 +28,7 @@ pub enum Absence {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OtherWinner {
     pub node: ProcessId,
-    /// The faults that kept it from hearing of the first winner.
+    /// The faults that kept it from hearing from the first winner.
     pub faults: Faults,
 }
 
@@ -60,7 +62,7 @@ impl Win {
         // At time 0, the later nodes have yet to start.
         let others = rivals.nodes().filter(|&other| sim.now() > 0 && other != node && !is_with_old_leader(other));
         let absent = others.filter_map(|other| Some((other, absence(other)?))).collect();
-        Win { mark: Mark::now(sim), node, term: sim.node(node).term(), choice, absent }
+        Win { mark: Mark::now(sim), node, term: sim.node(node).term(), choice, absent, faults: Faults::default() }
     }
 }
 

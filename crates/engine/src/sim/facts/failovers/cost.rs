@@ -1,7 +1,7 @@
 //! What a failover cost. Damage counts toward a failover until the next one begins.
 
-use super::{Failover, Win};
-use crate::sim::facts::{Facts, Step, StepDown};
+use super::{Failover, Problem, Win};
+use crate::sim::facts::{Facts, Step, StepDown, StepDownCause};
 use crate::sim::{
     CoordinationState, Kernel, LedgerEntry, Micros, Note, ProcessId, Promotion, Simulation, Tenure, WriteOutcome,
     WriteStats,
@@ -29,6 +29,8 @@ pub struct Cost {
     pub lingering: Option<Tenure>,
     /// How the old leader gave up its role, unless it crashed or still claims it.
     pub step_down: Option<StepDown>,
+    /// Whether it was cut off, and stepped down on its own before it was replaced.
+    pub gave_up: bool,
 }
 
 impl Cost {
@@ -140,6 +142,16 @@ impl Facts<'_> {
         let ends_tenure = |one: &&StepDown| old.is_some_and(|old| (old.process, old.until) == (one.node, Some(one.at)));
         let overlap =
             self.overlaps().all().iter().rfind(|overlap| overlap.from <= period.from).filter(|_| failover.is_reunion());
+        let step_down = self
+            .step_downs()
+            .iter()
+            .rfind(ends_tenure)
+            .copied()
+            .filter(|_| successor.is_some() || failover.win.is_none());
+        let is_cut_off =
+            matches!(failover.cause.problem, Problem::NoService | Problem::NoQuorum { .. } | Problem::CutOff(_));
+        let is_own_decision =
+            step_down.is_some_and(|it| matches!(it.cause, StepDownCause::LostQuorum { .. } | StepDownCause::Stated(_)));
         Cost {
             corruption: failover.damage.corruption,
             rejection: failover.damage.rejection,
@@ -152,12 +164,8 @@ impl Facts<'_> {
             corrupting_writes: store.corrupted.saturating_sub(failover.damage.store.corrupted),
             fenced_writes: store.rejected.saturating_sub(failover.damage.store.rejected),
             lingering,
-            step_down: self
-                .step_downs()
-                .iter()
-                .rfind(ends_tenure)
-                .copied()
-                .filter(|_| successor.is_some() || failover.win.is_none()),
+            step_down,
+            gave_up: is_cut_off && is_own_decision && lingering.is_none(),
         }
     }
 }

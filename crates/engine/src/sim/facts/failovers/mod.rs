@@ -122,6 +122,14 @@ impl Failover {
         stalls.map(|stall| stall.began).chain(self.defeats().map(|(_, mark, _)| mark)).min()
     }
 
+    /// The rival that had a higher term or ballot when `attempt` failed, if there was exactly one.
+    pub fn overtaker(&self, attempt: &Attempt) -> Option<ProcessId> {
+        let (failed, _) = attempt.defeat?;
+        let mut rivals =
+            self.attempts.iter().filter(|it| it.node != attempt.node && it.term > attempt.term && it.began < failed);
+        rivals.next().map(|rival| rival.node).filter(|&first| rivals.all(|other| other.node == first))
+    }
+
     /// Whether an obstacle delayed the detection, so that it is told first.
     pub fn is_detected_late(&self) -> bool {
         self.first_setback().zip(self.detection).is_some_and(|(setback, detection)| setback < detection.mark)

@@ -140,7 +140,9 @@ impl Failover {
             return;
         }
         let mut faults = match obstacle {
-            Obstacle::NoQuorum { node, .. } => log.separating(sim, node, &ProcessId::is_node),
+            Obstacle::NoQuorum { node, .. } | Obstacle::UnreachableFavorite(node) => {
+                log.separating(sim, node, &ProcessId::is_node)
+            }
             Obstacle::Bypassed(node) => log.separating(sim, node, &|peer| sim.node(peer).is_up()),
             _ => Faults::default(),
         };
@@ -150,7 +152,7 @@ impl Failover {
             .attempts
             .last()
             .filter(|it| matches!(obstacle, Obstacle::Bypassed(_)) && sim.facts().last_fault_at() <= it.began.at);
-        let began = doomed.map_or(Mark::now(sim), |attempt| attempt.began);
+        let began = doomed.map_or(Mark::now(sim), |attempt| attempt.began.max(self.began));
         self.stalls.push(Stall { began, ended: None, obstacle, faults, repairs: Faults::default() });
     }
 

@@ -3,7 +3,7 @@
 use super::{FailoverTracker, News, has_no_ranking};
 use crate::sim::facts::failovers::injected_faults::Faults;
 use crate::sim::facts::failovers::obstacle::{can_compete, takes_part};
-use crate::sim::facts::failovers::{Cause, Choice, Detection, Failover, Mark, Means, Problem, Win};
+use crate::sim::facts::failovers::{Cause, Choice, Detection, Failover, Head, Mark, Means, Problem, Win};
 use crate::sim::facts::{Candidacies, Step, StepDownCause};
 use crate::sim::{Node, NodeSet, ProcessId, Role, Simulation};
 use std::sync::Arc;
@@ -68,6 +68,11 @@ impl FailoverTracker {
         let defeated: NodeSet = failover.defeats().map(|(attempt, ..)| attempt.node).collect();
         let mut win = Win::new(sim, node, choice.unwrap_or(Choice::Unstated), failover.previous);
         win.absent.retain(|&(other, _)| !(behind | defeated).contains(other));
+        if let Choice::Votes { head: Head::Only, voters, .. } = win.choice {
+            for voter in voters.nodes() {
+                win.faults.merge(&self.log.separating(sim, voter, &|peer| peer.is_node() && voters.contains(peer)));
+            }
+        }
         failover.win = Some(win);
     }
 
