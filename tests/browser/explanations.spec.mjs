@@ -59,7 +59,7 @@ test("Q traces a missing leader back to the crash, in a panel that fits every sc
   await play.open();
   await play.press("k", "q");
   await expect(play.whyQuestion).toHaveText("Why is there no leader?");
-  await expect(play.whySummary).toContainText(["You crashed leader N1.", "will start an election in"]);
+  await expect(play.whySummary).toContainText(["You crashed leader N1.", "Waiting for a timeout."]);
   await expect(play.whyQuestion).toBeFocused();
   await expect(play.whyChain.first()).toContainText("You crashed N1.");
   const check = async () => {
