@@ -129,7 +129,7 @@ failover-means-expired =
     { $service ->
         [database] The leader key expired: its { $timeout } had been running since the last renewal.
         [lock] The lease expired: its { $timeout } had been running since the last renewal.
-        [queue] It ended { $leader }'s session and deleted its znode, at its first check { $timeout } after { $leader }'s last heartbeat.
+        [queue] It ended { $leader }'s session and deleted its znode, at the first periodic check that found no heartbeat for over { $timeout }.
        *[partition] It ended { $leader }'s session, whose { $timeout } had been running since the last heartbeat.
     }
 failover-means-old-session =
@@ -317,7 +317,7 @@ failover-head-higher-id = Its higher ID broke a tie between two ballots
 failover-choice-votes = { $head }, and it got a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
-failover-choice-server-id = The servers vote for the newest log, and it had the highest ID of those that tied.
+failover-choice-server-id = Of the servers that tied for the newest log, it had the highest ID.
 failover-choice-highest-id =
     { $higher ->
         [0] It has the highest ID.
@@ -379,7 +379,7 @@ failover-progress-service =
         [queue] The first connected client in the queue will lead.
         [partition] The controller is looking for an in-sync replica.
         [database] The replicas compare their data, and the best one claims the leader key.
-       *[lock] The first request for a free lease will get it.
+       *[lock] The first claim to reach the service will get the lease.
     }
 
 ## What it cost. The first sentence that applies becomes the title

@@ -33,7 +33,7 @@ pub fn FailoverRows(session: Session) -> impl IntoView {
         move || session.headline().with(|headline| headline.account.as_ref().map(|account| account.rows.clone()));
     let rows = Memo::new(move |_| visit.get().map(|visit| visit.rows).or_else(told).unwrap_or_default());
     let visited = Memo::new(move |_| visit.with(|visit| Some(visit.as_ref()?.index)));
-    let latest = move || rows.with(|rows| rows.iter().rposition(|row| row.mark.is_some() && !row.is_routine));
+    let latest = move || rows.with(|rows| rows.iter().rposition(|row| !row.is_routine));
     let current = Memo::new(move |_| visited.get().or_else(latest).unwrap_or(0));
     let on_seek = Callback::new(move |(index, mark): (usize, Mark)| {
         let rows = rows.get_untracked();

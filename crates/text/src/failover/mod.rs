@@ -63,7 +63,15 @@ impl Row {
     fn new(kind: RowKind, mark: Option<Mark>, title: String, mut sentences: Vec<String>) -> Row {
         sentences.retain(|sentence| !sentence.is_empty());
         let more = sentences.split_off(sentences.len().min(2));
-        Row { kind, mark, title, text: join_sentences(&sentences), more, is_alarming: false, is_routine: false }
+        Row {
+            kind,
+            mark,
+            title,
+            text: join_sentences(&sentences),
+            more,
+            is_alarming: false,
+            is_routine: mark.is_none(),
+        }
     }
 
     /// Everything that the row has to say, as running text.

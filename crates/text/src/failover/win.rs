@@ -138,6 +138,9 @@ impl Teller<'_> {
             None if self.sim.has_service() => t!("failover-progress-service", service = self.service),
             None => self.words.find("failover.progress").map_or_else(|| self.next_timeout(), Into::into),
         };
-        Some(Row::new(RowKind::Win, None, t!("failover-undecided").into(), vec![text]))
+        // The row before is the news for one round of messages, or until the next attempt.
+        let is_routine = failover.latest_defeat().is_some()
+            || self.sim.now() <= failover.last_change().at + self.sim.network().config.latency.1;
+        Some(Row { is_routine, ..Row::new(RowKind::Win, None, t!("failover-undecided").into(), vec![text]) })
     }
 }

@@ -117,3 +117,14 @@ fn zab_stays_blocked_between_its_rounds_and_names_the_faults() {
         assert_tells(&player, &["No node can take over.", "between N3 and N4 and crashed N1", "voting for N4"]);
     }
 }
+
+#[test]
+fn the_current_row_moves_from_the_detection_to_the_election() {
+    let mut player = play("zab", "at: 5s, crash: leader", 5);
+    let current = [1, 15, 100].map(|ms| {
+        player.advance(ms * MILLISECOND);
+        let account = tell(&words(&player), player.sim(), player.sim().facts().latest_failover().unwrap());
+        account.rows.iter().rfind(|row| !row.is_routine).unwrap().kind
+    });
+    assert_eq!(current, [RowKind::Cause, RowKind::Detection, RowKind::Win]);
+}
