@@ -16,6 +16,9 @@ use conclave_text::{Words, localized_scenario, t};
 
 pub const SINGLE_DECREE_PRESET: &str = "single_decree";
 
+/// With equal delays, the first node becomes the first primary. In other algorithms, they would cause exact ties.
+pub(crate) const PATRONI_LATENCY: (Micros, Micros) = (10 * MILLISECOND, 10 * MILLISECOND);
+
 /// Single-decree Paxos elects no leader, so its speed suits a short duel instead.
 const DUEL_DURATION: Micros = 150 * MILLISECOND;
 
@@ -126,12 +129,15 @@ impl Setup {
     /// own also keeps the links between its nodes, and its names and regions unless the new algorithm reserves one.
     pub fn with_algorithm(self, algorithm: Algorithm) -> Setup {
         let (was_patroni, was_paper_figure) = (self.is_patroni(), self.is_paper_figure());
-        let Scenario { preset, nodes, seed, network, workload, store, mut labels, mut links, .. } = self.scenario;
+        let Scenario { preset, nodes, seed, mut network, workload, store, mut labels, mut links, .. } = self.scenario;
         labels.service.take_if(|name| was_patroni && name == PATRONI_SERVICE);
         let next = Setup::default_for(algorithm);
         let keeps_preset = algorithm.presets().contains(&preset) && !was_patroni && preset != SINGLE_DECREE_PRESET;
         let next = if keeps_preset { next.with_preset(preset) } else { next };
         let mut next = next.with_nodes(nodes).with_seed(seed);
+        if was_patroni && network.latency == PATRONI_LATENCY {
+            network.latency = next.scenario.network.latency;
+        }
         (next.scenario.network, next.scenario.workload, next.scenario.store) = (network, workload, store);
         links.retain(|(from, to, _)| self.builtin.is_none() && from.is_node() && to.is_node());
         (next.scenario.labels, next.scenario.links) = (labels, links);

@@ -1,10 +1,11 @@
 //! The form's fields for Patroni: its modes, and each node's lag and tags.
 
 use super::{ClusterForm, FormInput};
+use crate::setup::PATRONI_LATENCY;
 use conclave_engine::protocols::{PATRONI_PRESET, PATRONI_SERVICE};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{FencingMode, Job, MILLISECOND, SettingScope, StoreConfig, Value};
+use conclave_engine::sim::{FencingMode, Job, SettingScope, StoreConfig, Value};
 
 pub const PATRONI_MODES: [&str; 2] = ["synchronous_mode", "failsafe_mode"];
 pub const PATRONI_NODE_SETTINGS: [&str; 3] = ["lag", "failover_priority", "nofailover"];
@@ -18,8 +19,7 @@ impl ClusterForm {
         if setup.scenario.workload.job != Job::None {
             setup.scenario.store = StoreConfig { fencing: FencingMode::Off, grants_tokens: false };
         }
-        // With equal delays, the first node becomes the first primary.
-        setup.scenario.network.latency = (10 * MILLISECOND, 10 * MILLISECOND);
+        setup.scenario.network.latency = PATRONI_LATENCY;
         let mut form = ClusterForm::new(&setup);
         let mut names =
             setup.scenario.labels.nodes.iter().chain(setup.scenario.labels.regions.iter().map(|one| &one.name));

@@ -175,3 +175,14 @@ fn the_form_sets_up_patroni_on_two_sites() {
     form.set(FormInput::ServiceMembers(0), "9");
     assert!(form.build().is_err());
 }
+
+#[test]
+fn leaving_patroni_keeps_only_a_latency_that_the_user_chose() {
+    let raft = Setup::default_for(Algorithm::first());
+    let mut form = ClusterForm::new(&raft);
+    form.use_patroni(Algorithm::by_id("lease").expect("an algorithm"));
+    let mut patroni = form.build().expect("a valid form");
+    assert_eq!(patroni.clone().with_algorithm(Algorithm::first()).scenario.network, raft.scenario.network);
+    patroni.scenario.network.latency = (7_000, 7_000);
+    assert_eq!(patroni.with_algorithm(Algorithm::first()).scenario.network.latency, (7_000, 7_000));
+}
