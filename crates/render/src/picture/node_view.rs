@@ -26,7 +26,7 @@ pub struct NodeView {
     pub place: Place,
     /// The highlight behind a selected node.
     pub halo: Vec<Mark>,
-    /// The shape, which changes only with the role, the status and a leader's or candidate's term.
+    /// The shape, which changes only with the role, the standing and a leader's or candidate's term.
     pub body: Vec<Mark>,
     pub timer: Option<TimerProgress>,
     pub text: Vec<Mark>,
@@ -80,13 +80,17 @@ impl NodeView {
         text.extend((node.status == Status::Paused).then(|| pause_badge(place.radius)).into_iter().flatten());
         let is_selected = context.options.selected == Some(place.process);
         let (votes, note) = label_marks(context, place, &notes, (color, tally));
+        let mut body = colored(body(node.membership, place.radius, look, timer.is_some()));
+        if facts.is_rival_writer && context.options.is_full_stage() && !context.options.hides_outcome {
+            body.push(seal(place.radius, "st-rival"));
+        }
         Some(NodeView {
             place: *place,
             halo: is_selected
                 .then_some(Mark::Circle(ORIGIN, place.outer_radius + 3.0, "st-halo"))
                 .into_iter()
                 .collect(),
-            body: colored(body(node.membership, place.radius, look, timer.is_some())),
+            body,
             timer,
             text,
             votes,
@@ -95,8 +99,11 @@ impl NodeView {
     }
 }
 
+fn seal(radius: f64, class: &'static str) -> Mark {
+    Mark::Path(seal_path(ORIGIN, radius, if radius < 24.0 { 12 } else { 18 }), class)
+}
+
 pub(super) fn body(membership: Membership, radius: f64, look: Look, has_timer: bool) -> Vec<Mark> {
-    let seal = |class| vec![Mark::Path(seal_path(ORIGIN, radius, if radius < 24.0 { 12 } else { 18 }), class)];
     let rim = match () {
         () if has_timer && radius < 24.0 => "st-track st-thin",
         () if has_timer => "st-track",
@@ -104,8 +111,8 @@ pub(super) fn body(membership: Membership, radius: f64, look: Look, has_timer: b
         () => "st-rim",
     };
     match look {
-        Look::Leader => seal("st-solid"),
-        Look::PowerlessLeader => seal("st-tinted"),
+        Look::Leader => vec![seal(radius, "st-solid")],
+        Look::PowerlessLeader => vec![seal(radius, "st-tinted")],
         Look::Down => vec![Mark::Circle(ORIGIN, radius, "st-down")],
         Look::Candidate => {
             ["st-body", "st-fill st-faintest", rim].map(|class| Mark::Circle(ORIGIN, radius, class)).to_vec()

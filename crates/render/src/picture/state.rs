@@ -43,6 +43,8 @@ pub(super) struct NodeFacts {
     /// During a failover, when the lease ends by this standby's own clock.
     pub lease_expiry: Option<Micros>,
     pub standing: Standing,
+    /// Whether it is one of several leaders that can all write.
+    pub is_rival_writer: bool,
     /// `None` unless the node is a leader that needs a quorum.
     pub reaches_quorum: Option<bool>,
     pub crashed_as_leader: bool,
@@ -206,6 +208,9 @@ fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection,
         successor: inspection.ring.and_then(|ring| ring.successor),
         lease_expiry: inspection.leader_expiry.filter(|_| is_waiting_for_lease(sim, process)).map(|(_, end)| end),
         standing: sim.node(process).standing(),
+        is_rival_writer: sim.node(process).is_leader()
+            && sim.facts().has_split_brain()
+            && sim.facts().can_write(process),
         reaches_quorum: (sim.has_node_quorums() && sim.node(process).is_leader())
             .then(|| sim.node(process).reaches_quorum()),
         crashed_as_leader: is_down && sim.node(process).stopped_as_leader(),

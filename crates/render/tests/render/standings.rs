@@ -46,3 +46,14 @@ fn groups_are_a_majority_only_where_a_quorum_matters() {
         assert_eq!([state.contains("Majority: 3"), state.contains("Minority: 2")], [has_quorums; 2], "{algorithm}");
     }
 }
+
+#[test]
+fn two_leaders_look_alarming_only_if_both_can_write() {
+    for (algorithm, expected) in [("raft", 0), ("bully", 2), ("ring", 2)] {
+        let run = run(&format!("{{algorithm: {algorithm}, script: [{{at: 3s, isolate: leader}}]}}"), 9 * SECOND);
+        assert_eq!(run.sim.nodes().filter(|node| node.is_leader()).count(), 2, "{algorithm}");
+        let nodes = picture(run.sim.as_ref(), &laptop()).nodes;
+        let outlined = nodes.iter().filter(|node| format!("{:?}", node.body).contains("st-rival"));
+        assert_eq!(outlined.count(), expected, "{algorithm}");
+    }
+}
