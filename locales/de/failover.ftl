@@ -127,17 +127,23 @@ failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
 failover-means-stepped-down = Er trat zurück: { $reason }.
 failover-means-expired =
     { $service ->
-        [database] Der Leader-Key lief ab, { $timeout } nach der letzten Erneuerung.
-        [lock] Die Lease lief ab, { $timeout } nach der letzten Erneuerung.
-        [queue] Session und Znode von { $leader } verfielen beim ersten Tick { $timeout } nach dem letzten Heartbeat.
-       *[partition] Die Session von { $leader } lief ab, { $timeout } nach dem letzten Heartbeat.
+        [database] Der Leader-Key ({ $timeout }) lief ab.
+        [lock] Die Lease ({ $timeout }) lief ab.
+        [queue] Die Session von { $leader } ({ $timeout }) lief ab, was den Znode löschte.
+       *[partition] Die Session von { $leader } ({ $timeout }) lief ab.
     }
 failover-means-old-session =
     { $service ->
         [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
        *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
     }
-failover-means-lapsed = Er zählte { $timeout } ab der letzten Erneuerung, die er sah, und fragte die Lease dann wieder ab.
+failover-means-lapsed = Er zählte { $timeout } herunter und fragte dann die Lease ab.
+failover-countdown =
+    { $start ->
+        [before] Die letzte Erneuerung kam { $time } vor dem Fehler an.
+        [after] Die letzte Erneuerung kam erst { $time } nach dem Fehler an.
+       *[restart] Die Frist begann neu, als { $node } wieder lief, { $time } nach dem Fehler.
+    }
 failover-means-vacant =
     { $service ->
         [queue] Der Znode von { $leader } wurde gelöscht, also musste keine Session ablaufen.
@@ -443,6 +449,7 @@ failover-phase =
         [expiry] Warten auf Ablauf
         [timeout] Warten auf Timeout
         [startup] Start
+        [tick] Periodische Prüfung
         [poll] Bis zur nächsten Abfrage
         [blocked] Blockiert
         [failed_attempt] Fehlversuch

@@ -199,7 +199,7 @@ panel-explain-message = Warum gesendet?
 panel-why-close = Erklärung schließen
 panel-why-related = Verwandte Fragen
 panel-why-replay-all-rules = Mit allen Regeln erneut abspielen
-panel-why-hint = Wähle ein Ereignis aus, um dorthin zu springen.
+panel-why-hint = Zeiten in ms. Wähle ein Ereignis aus, um dorthin zu springen.
 panel-why-events = Ablauf
 panel-why-rules = Regeln und Quellen
 # For example: Raft paper, §5.2 · rule R-5

@@ -127,17 +127,23 @@ failover-means-ordered = It was told to act at once.
 failover-means-stepped-down = It stepped down: { $reason }.
 failover-means-expired =
     { $service ->
-        [database] The leader key expired: its { $timeout } had been running since the last renewal.
-        [lock] The lease expired: its { $timeout } had been running since the last renewal.
-        [queue] It ended { $leader }'s session and deleted its znode, at the first periodic check that found no heartbeat for over { $timeout }.
-       *[partition] It ended { $leader }'s session, whose { $timeout } had been running since the last heartbeat.
+        [database] The { $timeout } leader key expired.
+        [lock] The { $timeout } lease expired.
+        [queue] { $leader }'s { $timeout } session expired, which deleted its znode.
+       *[partition] { $leader }'s { $timeout } session expired.
     }
 failover-means-old-session =
     { $service ->
         [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
        *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
     }
-failover-means-lapsed = It counted down { $timeout } from the last renewal that it saw, and then checked the lease again.
+failover-means-lapsed = It counted down { $timeout }, and then checked the lease.
+failover-countdown =
+    { $start ->
+        [before] The last renewal was seen { $time } before the fault.
+        [after] The last renewal was seen { $time } after the fault.
+       *[restart] The countdown began again when { $node } recovered, { $time } after the fault.
+    }
 failover-means-vacant =
     { $service ->
         [queue] { $leader }'s znode was deleted, so no session had to expire.
@@ -443,6 +449,7 @@ failover-phase =
         [expiry] Waiting for expiry
         [timeout] Waiting for a timeout
         [startup] Starting up
+        [tick] Periodic expiry check
         [poll] Until its next check
         [blocked] Blocked
         [failed_attempt] Failed attempt

@@ -209,7 +209,7 @@ panel-explain-message = Why sent?
 panel-why-close = Close the explanation
 panel-why-related = Related questions
 panel-why-replay-all-rules = Replay with all rules enabled
-panel-why-hint = Select an event to jump to that point in the run.
+panel-why-hint = Times are in ms. Select an event to jump to it.
 panel-why-events = What happened
 panel-why-rules = Rules and sources
 # For example: Raft paper, §5.2 · rule R-5

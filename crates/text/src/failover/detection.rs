@@ -1,11 +1,11 @@
 //! The row that says who noticed, or which countdown the cluster is waiting for.
 
 use super::{Row, RowKind, Teller, phase_name};
-use crate::formatting::format_duration;
+use crate::formatting::{format_duration, printed_span};
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Detection, Means, PhaseKind, Problem};
+use conclave_engine::sim::facts::failovers::{Detection, Failover, Means, PhaseKind, Problem};
 
 impl Teller<'_> {
     pub(super) fn detection(&self) -> Option<Row> {
@@ -23,8 +23,21 @@ impl Teller<'_> {
             RowKind::Detection,
             Some(detection.mark),
             sentence_case(&title),
-            vec![self.describe_means(detection)],
+            vec![self.describe_means(detection), self.describe_countdown(detection).unwrap_or_default()],
         ))
+    }
+
+    /// Accounts for the difference between the timeout and the wait.
+    fn describe_countdown(&self, detection: Detection) -> Option<String> {
+        let Failover { countdown, began, .. } = self.failover;
+        let from = countdown.from.filter(|_| detection.means.timeout().is_some() && detection.mark.at > began.at)?;
+        let gap = Some(printed_span(from.min(began.at), from.max(began.at))).filter(|&gap| gap > 0)?;
+        let start = match from < began.at {
+            true => "before",
+            false if countdown.has_restarted => "restart",
+            false => "after",
+        };
+        Some(t!("failover-countdown", start, node = self.name(detection.process), time = format_duration(gap)))
     }
 
     fn describe_means(&self, detection: Detection) -> String {

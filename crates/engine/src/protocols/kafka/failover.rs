@@ -8,6 +8,7 @@ use crate::sim::{CoordinationState, NodeSet, Note, Simulation};
 pub(super) fn rules(settings: &KafkaSettings) -> FailoverRules {
     FailoverRules {
         commits_alone: !settings.acks_all,
+        expires_on_ticks: settings.zookeeper_mode,
         signal,
         obstacle,
         ..FailoverRules::without_votes(settings.session_timeout, &["session_timeout"])

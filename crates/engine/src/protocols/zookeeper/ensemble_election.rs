@@ -35,8 +35,8 @@ pub struct Leading {
     pub followers: BTreeMap<u8, Follower>,
     /// The highest zxid that is durable on the leader's own disk.
     pub logged: u64,
-    /// Expiry time of each session, on the leader's clock.
-    pub session_expiry: BTreeMap<SessionId, Micros>,
+    /// The last renewal and the expiry time of each session, on the leader's clock.
+    pub session_expiry: BTreeMap<SessionId, (Micros, Micros)>,
     /// The (server id, connection number) that each session last used. Late requests from any other connection are
     /// rejected.
     pub session_owners: BTreeMap<SessionId, (u8, u64)>,

@@ -8,7 +8,7 @@ use crate::sim::{CoordinationState, NodeSet, Note, ProcessId, Simulation};
 pub(super) fn rules(settings: &RecipeSettings) -> FailoverRules {
     let timeout = settings.negotiate_timeout(settings.session_timeout);
     let ids = &["session_timeout", "tick_time", "min_session_timeout", "max_session_timeout"];
-    FailoverRules { dismissal, wait, choice, ..FailoverRules::without_votes(timeout, ids) }
+    FailoverRules { expires_on_ticks: true, dismissal, wait, choice, ..FailoverRules::without_votes(timeout, ids) }
 }
 
 fn dismissal(sim: &dyn Simulation, step: &Step, node: ProcessId) -> Option<Means> {

@@ -31,8 +31,8 @@ impl Inspect for Process {
         add_znodes(disk, inspection);
     }
 
-    fn leader_expiry(&self, settings: &RecipeSettings) -> Option<(Micros, Micros)> {
-        self.server()?.leader_session_window(settings.tick_time)
+    fn leader_expiry(&self, _settings: &RecipeSettings) -> Option<(Micros, Micros)> {
+        self.server()?.leader_session_window()
     }
 
     fn legend(_: &RecipeSettings) -> Vec<LegendItem> {

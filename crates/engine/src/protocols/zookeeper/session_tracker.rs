@@ -25,7 +25,7 @@ impl Server {
         let Some(info) = self.disk.tree.sessions.get(&session) else { return };
         let expires_at = expiry_time(fx.now, info.timeout, fx.settings.tick_time);
         if let ServerState::Leading(leading) = &mut self.state {
-            leading.session_expiry.insert(session, expires_at);
+            leading.session_expiry.insert(session, (fx.now, expires_at));
         }
     }
 
@@ -35,18 +35,17 @@ impl Server {
         if let ServerState::Leading(leading) = &mut self.state {
             let sessions = self.disk.tree.sessions.iter();
             leading.session_expiry =
-                sessions.map(|(&id, info)| (id, expiry_time(fx.now, info.timeout, tick))).collect();
+                sessions.map(|(&id, info)| (id, (fx.now, expiry_time(fx.now, info.timeout, tick)))).collect();
         }
         fx.set_timer(Timer::Expire, time_to_next_tick(fx.now, tick));
     }
 
     /// The start and end times of the expiry countdown for the session of the leading client, which owns the lowest
     /// znode. `None` unless this server leads the ensemble.
-    pub(super) fn leader_session_window(&self, tick: Micros) -> Option<(Micros, Micros)> {
+    pub(super) fn leader_session_window(&self) -> Option<(Micros, Micros)> {
         let ServerState::Leading(leading) = &self.state else { return None };
         let owner = self.disk.tree.lowest()?.owner;
-        let (expires_at, info) = (*leading.session_expiry.get(&owner)?, self.disk.tree.sessions.get(&owner)?);
-        Some((expires_at.saturating_sub(info.timeout + tick), expires_at))
+        leading.session_expiry.get(&owner).copied()
     }
 
     /// Closes the sessions that have expired by this tick, which deletes their ephemeral znodes.
@@ -55,7 +54,8 @@ impl Server {
         let ServerState::Leading(leading) = &mut self.state else { return };
         fx.because(rule(8));
         fx.set_timer(Timer::Expire, time_to_next_tick(fx.now, tick));
-        let expired: Vec<_> = leading.session_expiry.extract_if(.., |_, expires_at| *expires_at <= fx.now).collect();
+        let expired: Vec<_> =
+            leading.session_expiry.extract_if(.., |_, (_, expires_at)| *expires_at <= fx.now).collect();
         for (session, _) in expired {
             self.submit(Operation::CloseSession { session, expired: true }, Origin::default(), fx);
         }

@@ -15,7 +15,7 @@ fn a_replaced_broker_is_not_called_the_leader() {
     assert_tells(&player, &["N1 still thinks it leads, but can't commit."]);
     assert_eq!(headline(&words(&player), player.sim()).severity, Severity::Normal);
     player.advance(5 * SECOND);
-    assert_tells(&player, &["isolated leader N1", "It ended N1's session", "N2 was appointed", "N1 stepped down"]);
+    assert_tells(&player, &["isolated leader N1", "N1's 1,500 ms session expired", "N2 was appointed", "N1 stepped down"]);
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod attempts;
 mod cause;
 mod choice;
 mod cost;
+mod countdown;
 mod detection;
 mod fault_log;
 mod injected_faults;
@@ -20,6 +21,7 @@ pub use cause::{Cause, Problem, Silence};
 pub use choice::{Absence, Appointment, Choice, Head, OtherWinner, Win};
 pub(super) use cost::harmful_write;
 pub use cost::{Cost, Overwritten};
+pub use countdown::Countdown;
 pub use detection::{Detection, Means};
 pub use injected_faults::{Faults, InjectedFault};
 pub use obstacle::{Obstacle, Stall};
@@ -58,6 +60,7 @@ pub struct Failover {
     pub began: Mark,
     pub cause: Cause,
     pub detection: Option<Detection>,
+    pub countdown: Countdown,
     /// The periods in which no node could take over.
     pub stalls: Vec<Stall>,
     /// The attempts to take over, oldest first. Of very many, the middle ones are dropped.
@@ -82,6 +85,7 @@ impl Failover {
             began: Mark::now(sim),
             cause,
             detection: None,
+            countdown: Countdown::default(),
             stalls: Vec::new(),
             attempts: Vec::new(),
             dropped_attempts: 0,

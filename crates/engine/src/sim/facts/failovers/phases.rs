@@ -26,7 +26,7 @@ pub enum PhaseKind {
     Election,
     /// A candidate or the service waited for these nodes, which didn't answer.
     Unanswered(NodeSet),
-    /// The lease had run out, but the node that noticed had yet to check it.
+    /// The lease or session had run out, but the process that noticed had yet to check it and act.
     Poll,
     /// The watch notification was on its way to the next client.
     Notification,
@@ -135,6 +135,11 @@ impl Facts<'_> {
         let last_defeat = failover.last_defeat().unwrap_or_default().at;
         for wait in &failover.waits {
             add(wait.kind, wait.from.max(last_defeat), wait.until);
+        }
+        if let (Some(from), Some(detection)) = (failover.countdown.from, failover.detection)
+            && let Some(timeout) = detection.means.timeout().filter(|_| self.sim.failover_rules().expires_on_ticks)
+        {
+            add(PhaseKind::Poll, from + timeout, detection.mark.at);
         }
         add(PhaseKind::Detection, 0, failover.detection.map_or(end, |detection| detection.mark.at));
         add(PhaseKind::Synchronization, failover.chosen.map_or(end, |mark| mark.at), end);

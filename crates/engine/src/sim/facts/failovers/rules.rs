@@ -15,6 +15,8 @@ pub struct FailoverRules {
     pub commits_alone: bool,
     /// Whether each candidacy wins or loses by its own votes. Otherwise, the candidates share one election.
     pub(crate) counts_votes: bool,
+    /// Whether the service looks for expired sessions only periodically.
+    pub(crate) expires_on_ticks: bool,
     /// What the step means for a failover, beyond the changes of role that every protocol reports.
     pub(crate) signal: fn(&dyn Simulation, &Step) -> Option<Signal>,
     /// How the service came to take this node off its record in the step, unless a signal says so.
@@ -40,6 +42,7 @@ impl FailoverRules {
             timeout_settings,
             commits_alone: false,
             counts_votes: true,
+            expires_on_ticks: false,
             signal: |_, _| None,
             dismissal: |_, _, _| None,
             choice: |_, _, _| None,

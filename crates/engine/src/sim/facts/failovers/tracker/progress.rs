@@ -19,6 +19,7 @@ impl FailoverTracker {
         news: &News,
     ) {
         let rules = sim.failover_rules();
+        failover.update_countdown(sim, step, news.detection);
         let is_eventful = sim.kernel().changes.role_states || !step.is_routine(sim);
         if !is_eventful && !news.begins {
             return;

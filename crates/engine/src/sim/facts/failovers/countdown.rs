@@ -1,0 +1,43 @@
+//! When the lease or session that had to expire was last renewed. That decides how much of its timeout was left.
+
+use super::{Detection, Failover, Means};
+use crate::sim::facts::Step;
+use crate::sim::{Micros, ProcessId, Simulation};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Countdown {
+    /// When it last began.
+    pub from: Option<Micros>,
+    /// Whether it began because a process took up the counting, and not because of a renewal.
+    pub has_restarted: bool,
+    /// The server that counted in the last step.
+    keeper: Option<ProcessId>,
+}
+
+impl Failover {
+    /// Follows the service's countdown until a step has `detected` its end. A server forgets it in that step.
+    pub(super) fn update_countdown(&mut self, sim: &dyn Simulation, step: &Step, detected: Option<Detection>) {
+        if !sim.has_service() || self.detection.is_some_and(|it| !matches!(it.means, Means::SteppedDown(_))) {
+            return;
+        }
+        let start = |process| Some(sim.inspect(process).leader_expiry?.0);
+        let begins = sim.now() == self.began.at;
+        let countdown = &mut self.countdown;
+        match detected.filter(|it| it.means.timeout().is_some()) {
+            // A lease is counted down by each standby, or by a timer of the service.
+            Some(Detection { process, .. }) if countdown.from.is_none() && !begins => {
+                countdown.from = if process.is_node() { start(process) } else { Some(step.timer_set_at) };
+                countdown.has_restarted = sim.node(process).started_at() >= self.began.at;
+            }
+            None if begins || step.process.is_none_or(|process| !process.is_node()) => {
+                let latest = sim.topology().servers().filter_map(|server| Some((start(server)?, server))).max();
+                if let Some((from, server)) = latest.filter(|&(from, _)| Some(from) > countdown.from) {
+                    countdown.from = Some(from);
+                    countdown.has_restarted = !begins && countdown.keeper != Some(server);
+                }
+                countdown.keeper = latest.map(|(_, server)| server);
+            }
+            _ => {}
+        }
+    }
+}
