@@ -129,7 +129,7 @@ failover-means-expired =
     { $service ->
         [database] Der Leader-Key ({ $timeout }) lief ab.
         [lock] Die Lease ({ $timeout }) lief ab.
-        [queue] Die Session von { $leader } ({ $timeout }) lief ab, was den Znode löschte.
+        [queue] Die Session von { $leader } ({ $timeout }) lief ab, und die nächste Prüfung löschte den Znode.
        *[partition] Die Session von { $leader } ({ $timeout }) lief ab.
     }
 failover-means-old-session =
@@ -137,7 +137,7 @@ failover-means-old-session =
         [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
        *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
     }
-failover-means-lapsed = Er zählte { $timeout } herunter und fragte dann die Lease ab.
+failover-means-lapsed = Er zählte { $timeout } herunter und wartete dann auf seine nächste Abfrage.
 failover-countdown =
     { $start ->
         [before] Die letzte Erneuerung kam { $time } vor dem Fehler an.
@@ -365,8 +365,12 @@ failover-passed-over =
         [unregistered] { $node } wurde nicht gefragt, weil sein Member-Key abgelaufen war.
        *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
     }
-failover-absent-divided = seine Rivalen erreichten zu wenige
-failover-absent = Nicht im Rennen: { $nodes }.
+failover-absent-divided = die anderen erreichten zu wenige
+failover-absent =
+    { $by_id ->
+        [true] Nicht erreichbar: { $nodes }.
+       *[false] Nicht im Rennen: { $nodes }.
+    }
 failover-absence =
     { $nodes } ({ $state ->
         [down] ausgefallen
@@ -427,7 +431,7 @@ failover-cost-lingers =
     }
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
 failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
-failover-cost-other-winners = der Sieg wurde auch von { $nodes } beansprucht
+failover-cost-other-winners = { $nodes } beanspruchten jeweils den Sieg
 failover-cost-late-outage = Während { $time } von { $total } arbeitete kein Leader.
 
 ## Where the time went

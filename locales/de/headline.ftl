@@ -145,7 +145,7 @@ panel-badge-data-loss = Daten verloren
 
 ## The leader's standing, and a cluster at rest
 
-headline-replaced = { $node } wurde abgelöst
+headline-replaced = { $node } hat die Führung verloren
 headline-suspended = Die Session von { $node } ist gefährdet (Jeopardy)
 headline-paused =
     { $database ->

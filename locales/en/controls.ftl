@@ -209,7 +209,7 @@ timeout-picker = Timeout
 timeout-detection = Failure detection timeout
 timeout-loss = Packet loss
 timeout-note =
-    A shorter timeout notices a failure sooner, but mistakes lost packets for one. { $has_faults ->
+    A shorter timeout detects a crash sooner, but lost packets cause false alarms. { $has_faults ->
         [true] Each change replays your faults.
        *[false] Each change restarts the run.
     }

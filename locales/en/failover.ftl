@@ -129,7 +129,7 @@ failover-means-expired =
     { $service ->
         [database] The { $timeout } leader key expired.
         [lock] The { $timeout } lease expired.
-        [queue] { $leader }'s { $timeout } session expired, which deleted its znode.
+        [queue] { $leader }'s { $timeout } session expired, and the next periodic check deleted its znode.
        *[partition] { $leader }'s { $timeout } session expired.
     }
 failover-means-old-session =
@@ -137,7 +137,7 @@ failover-means-old-session =
         [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
        *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
     }
-failover-means-lapsed = It counted down { $timeout }, and then checked the lease.
+failover-means-lapsed = It counted down { $timeout }, and then waited for its next check of the lease.
 failover-countdown =
     { $start ->
         [before] The last renewal was seen { $time } before the fault.
@@ -365,8 +365,12 @@ failover-passed-over =
         [unregistered] { $node } wasn't asked, because its member key had expired.
        *[unreachable] { $node } had more data but didn't answer.
     }
-failover-absent-divided = its rivals reached too few
-failover-absent = { $nodes } couldn't compete.
+failover-absent-divided = the others reached too few
+failover-absent =
+    { $by_id ->
+        [true] It couldn't reach { $nodes }.
+       *[false] { $nodes } couldn't compete.
+    }
 failover-absence =
     { $nodes } ({ $state ->
         [down] down
@@ -427,7 +431,7 @@ failover-cost-lingers =
     }
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
-failover-cost-other-winners = { $nodes } heard from no better candidate, and claimed the win too
+failover-cost-other-winners = { $nodes } each claimed the win
 failover-cost-late-outage = No leader worked for { $time } of the { $total }.
 
 ## Where the time went

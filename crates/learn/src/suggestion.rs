@@ -62,7 +62,7 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
     let has_workload = sim.has_workload();
     let is_recovering = sim.history().actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
         && voters_up < voters.len()
-        && !leader.as_ref().is_some_and(is_up);
+        && sim.facts().latest_failover().is_some_and(|it| it.current_stall().is_some());
     let regions = &sim.labels().regions;
     let has_lost_service =
         sim.service_quorum().is_some_and(|quorum| !quorum.has_majority()) && crashed_service_region(sim).is_some();

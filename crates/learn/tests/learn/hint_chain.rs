@@ -175,3 +175,12 @@ fn a_service_without_a_majority_needs_a_tiebreaker_or_a_region() {
     player.apply_action(Fault::Restart(crashed_service_region(player.sim()).expect("a region")));
     assert!(player.sim().service_quorum().is_some_and(|quorum| quorum.has_majority()));
 }
+
+#[test]
+fn a_restart_is_not_suggested_while_a_standby_can_take_over() {
+    let mut player = conclave_test_support::scenario_run::open_document(
+        "---\n{algorithm: lease, script: [{at: 1s, crash: leader}, {at: 1s, crash: s1}, {at: 1500ms, restart: s1}]}",
+    );
+    player.advance(2 * SECOND);
+    assert_eq!(suggest_next(player.sim()), Suggestion::Watch);
+}

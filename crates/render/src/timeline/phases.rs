@@ -204,7 +204,9 @@ pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, l
     let right = layout.width - 2.0 * radius;
     taken.extend(visible_markers(scene).iter().map(|marker| marker.x));
     taken.push(layout.x(scene.sim.now() as f64));
-    if failover.ended.is_some() && taken.iter().all(|&x| x > right || x + radius < right - text_width(scene, &text)) {
+    if failover.ended.is_some()
+        && taken.iter().all(|&x| x - radius > right || x + radius < right - text_width(scene, &text))
+    {
         list.text(Text {
             text,
             at: (right, radius + 0.2 * size),

@@ -44,9 +44,12 @@ pub fn problems(picture: &Picture, messages: &[VisibleMessage], now: Micros) -> 
 fn text_problems(picture: &Picture, now: Micros) -> Vec<String> {
     let (layout, mut problems) = (&picture.layout, Vec::new());
     let mut texts = placed(&picture.backdrop, Point::default(), None, None);
+    // The bar and its text are in the hub. The standbys' own countdowns are beside the nodes.
+    let mut countdown = picture.countdown(now);
+    texts.extend(placed(&countdown.split_off(countdown.len().min(2)), Point::default(), None, None));
     let boxed = [
         (&picture.hub, layout.hub),
-        (&picture.countdown(now), layout.hub),
+        (&countdown, layout.hub),
         (&picture.store, layout.store),
         (&picture.ranking, layout.ranking),
         (&picture.board, layout.board),

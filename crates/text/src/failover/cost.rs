@@ -35,7 +35,9 @@ impl Teller<'_> {
             facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
         }
         if let Some(other) = self.failover.other_winners.first() {
-            let nodes = format_node_set(self.failover.other_winners.iter().map(|other| other.node).collect());
+            let nodes = format_node_set(
+                self.failover.other_winners.iter().map(|other| other.node).chain(self.failover.winner()).collect(),
+            );
             facts.insert(after_title, self.because_of(&other.faults, &t!("failover-cost-other-winners", nodes)));
         }
         facts.extend(cost.overwritten.map(|entries| match entries.first {

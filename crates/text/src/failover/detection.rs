@@ -5,6 +5,7 @@ use crate::formatting::{format_duration, printed_span};
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
+use conclave_engine::sim::Role;
 use conclave_engine::sim::facts::failovers::{Detection, Failover, Means, PhaseKind, Problem};
 
 impl Teller<'_> {
@@ -80,6 +81,12 @@ impl Teller<'_> {
             }
             _ if self.sim.has_service() => {
                 t!("failover-awaits-expiry", service = self.service, leader = self.old_leader(), timeout)
+            }
+            _ if self.sim.nodes().any(|node| node.is_up() && node.role() == Role::Candidate)
+                && !self.sim.has_node_quorums()
+                && let Some(progress) = self.words.find("failover.progress") =>
+            {
+                progress.into()
             }
             _ if self.sim.facts().has_late_heartbeats(failover) => {
                 t!("failover-awaits-silence", leader = self.old_leader())

@@ -178,6 +178,12 @@ impl Teller<'_> {
             }
             Obstacle::Yields { node, rival } => t!("failover-obstacle-yields", past, node, rival),
         };
-        self.because_of(&stall.faults, &clause)
+        // The count adds up only with all of its faults, including those of the cause.
+        match self.name_later_faults(&stall.faults).and(self.name_faults(&stall.faults)) {
+            Some(faults) if matches!(stall.obstacle, Obstacle::NoQuorum { .. }) => {
+                t!("failover-result-of", faults, clause)
+            }
+            _ => self.because_of(&stall.faults, &clause),
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! The row that says who won and why, or how far the election has come.
 
-use super::{Row, RowKind, Teller};
+use super::{Row, RowKind, Teller, phase_name};
 use crate::formatting::{format_bytes, format_list, format_node_set, format_zxid};
 use crate::inspector::joint_tally;
 use crate::t;
@@ -105,7 +105,9 @@ impl Teller<'_> {
             (!nodes.is_empty()).then(|| t!("failover-absence", nodes = format_node_set(nodes), state))
         };
         let groups: Vec<String> = states.into_iter().filter_map(describe).collect();
-        if groups.is_empty() { String::new() } else { t!("failover-absent", nodes = format_list(&groups)) }
+        // Without a quorum, a node that is cut off holds an election of its own.
+        let by_id = matches!(win.choice, Choice::HighestId(_));
+        if groups.is_empty() { String::new() } else { t!("failover-absent", by_id, nodes = format_list(&groups)) }
     }
 
     fn progress(&self) -> Option<Row> {
@@ -118,7 +120,8 @@ impl Teller<'_> {
                 let node = self.sim.node(attempt.node);
                 let is_available = node.is_up() && node.reaches_service();
                 let text = t!("failover-progress-turn", node = attempt.node, is_available);
-                return Some(Row::new(RowKind::Win, None, t!("failover-next", node = attempt.node), vec![text]));
+                let row = Row::new(RowKind::Win, None, t!("failover-next", node = attempt.node), vec![text]);
+                return Some(Row { is_routine: is_available, ..row });
             }
             Some(attempt) => match joint_tally(&self.sim.inspect(attempt.node)) {
                 Some(counts) => t!("headline-joint-vote-count", node = attempt.node, counts),
@@ -138,9 +141,14 @@ impl Teller<'_> {
             None if self.sim.has_service() => t!("failover-progress-service", service = self.service),
             None => self.words.find("failover.progress").map_or_else(|| self.next_timeout(), Into::into),
         };
-        // The row before is the news for one round of messages, or until the next attempt.
-        let is_routine = failover.latest_defeat().is_some()
+        // The row before is the news for one round of messages, or until the next attempt. A service holds no election.
+        let is_routine = self.sim.has_service()
+            || failover.latest_defeat().is_some()
             || self.sim.now() <= failover.last_change().at + self.sim.network().config.latency.1;
-        Some(Row { is_routine, ..Row::new(RowKind::Win, None, t!("failover-undecided").into(), vec![text]) })
+        let title = match failover.chosen {
+            Some(_) => phase_name(self.sim, failover, PhaseKind::Synchronization),
+            None => t!("failover-undecided").into(),
+        };
+        Some(Row { is_routine, ..Row::new(RowKind::Win, None, title, vec![text]) })
     }
 }

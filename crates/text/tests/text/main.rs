@@ -2,6 +2,7 @@
 
 mod failover {
     mod cases;
+    mod combined_faults;
     mod helpers;
     mod replay;
     mod services;

@@ -231,7 +231,7 @@ fn a_missing_node_is_mentioned_only_if_it_might_have_won() {
     for cluster in ["zab", "bully", "ring"] {
         assert_tells(
             &play(cluster, "at: 3s, crash: 4; at: 6s, crash: 5", 12),
-            &["crashed leader N5.", "N3 won", "N4 (down) couldn't compete."],
+            &["crashed leader N5.", "N3 won", "N4 (down)"],
         );
         let player = play(cluster, "at: 3s, crash: 1; at: 6s, crash: 5", 12);
         assert_eq!(player.sim().facts().latest_failover().unwrap().win.as_ref().unwrap().absent, []);

@@ -10,12 +10,15 @@ use conclave_text::headline::{Severity, headline};
 fn a_replaced_broker_is_not_called_the_leader() {
     let mut player = play("kafka", "at: 5s, isolate: 1; at: 9s, heal: true", 5);
     step_until(&mut player, |sim| sim.node(n(1)).standing() == Standing::ReplacedLeader);
-    assert_eq!(headline(&words(&player), player.sim()).title, "N1 has been replaced");
+    assert_eq!(headline(&words(&player), player.sim()).title, "N1 has lost the leadership");
     player.advance(SECOND);
     assert_tells(&player, &["N1 still thinks it leads, but can't commit."]);
     assert_eq!(headline(&words(&player), player.sim()).severity, Severity::Normal);
     player.advance(5 * SECOND);
-    assert_tells(&player, &["isolated leader N1", "N1's 1,500 ms session expired", "N2 was appointed", "N1 stepped down"]);
+    assert_tells(
+        &player,
+        &["isolated leader N1", "N1's 1,500 ms session expired", "N2 was appointed", "N1 stepped down"],
+    );
 }
 
 #[test]

@@ -159,10 +159,12 @@ impl Cause {
 fn already_silencing(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId) -> Faults {
     let expiries = sim.topology().servers().filter_map(|server| sim.inspect(server).leader_expiry);
     if let Some((heard_at, _)) = expiries.max() {
-        // A leader renews about three times per timeout.
+        // A leader renews about three times per timeout, and a renewal can still arrive after a fault.
         let renewal = sim.failover_rules().timeout / 3;
         let mut faults = log.separating(sim, leader, &|peer| !peer.is_node());
-        faults.0.retain(|fault| heard_at <= fault.mark.at && fault.mark.at + renewal < sim.now());
+        faults
+            .0
+            .retain(|fault| heard_at <= fault.mark.at + renewal && heard_at.max(fault.mark.at) + renewal < sim.now());
         return faults;
     }
     let follows = |node| sim.node(node).is_up() && sim.node(node).known_leader() == Some(leader);

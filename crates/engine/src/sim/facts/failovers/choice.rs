@@ -12,7 +12,7 @@ pub struct Win {
     pub choice: Choice,
     /// The nodes that might have won instead, apart from the old leader and those cut off along with it.
     pub absent: Vec<(ProcessId, Absence)>,
-    /// The faults that divided its voters, so that none of them could win instead.
+    /// The faults that left each of its voters without a quorum of its own.
     pub faults: Faults,
 }
 

@@ -71,7 +71,7 @@ impl FailoverTracker {
         win.absent.retain(|&(other, _)| !(behind | defeated).contains(other));
         if let Choice::Votes { head: Head::Only, voters, .. } = win.choice {
             for voter in voters.nodes() {
-                win.faults.merge(&self.log.separating(sim, voter, &|peer| peer.is_node() && voters.contains(peer)));
+                win.faults.merge(&self.log.separating(sim, voter, &ProcessId::is_node));
             }
         }
         failover.win = Some(win);

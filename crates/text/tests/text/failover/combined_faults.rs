@@ -1,0 +1,25 @@
+//! Outcomes that take several faults to explain.
+
+use super::helpers::{assert_tells, play};
+
+#[test]
+fn a_split_bully_election_blames_neither_winner() {
+    for seed in 1..=6 {
+        let script = "at: 3s, crash: 4; at: 3s, cut: {from: 2, to: 3}; at: 3s, crash: 5";
+        let mut player = play(&format!("bully, seed: {seed}"), script, 3);
+        player.advance_until(2_000_000, &|sim| sim.facts().has_split_brain());
+        assert_tells(&player, &["It couldn't reach N4 (down)", "so N2 and N3 each claimed the win."]);
+    }
+}
+
+#[test]
+fn the_only_possible_winner_has_all_the_faults_that_made_it_so() {
+    let player = play("raft, first_leader: 1", "at: 2s, cut: {from: 2, to: 3}; at: 2s, crash: 4; at: 2s, crash: 1", 9);
+    assert_tells(&player, &["between N2 and N3 and crashed N4", "reach"]);
+}
+
+#[test]
+fn a_missing_quorum_names_every_missing_voter() {
+    let player = play("raft, first_leader: 1", "at: 2s, crash: 2; at: 2s, crash: 5; at: 2s, crash: 1", 3);
+    assert_tells(&player, &["crashed N2, N5 and leader N1, so the largest connected group has 2 of 5"]);
+}
