@@ -365,7 +365,7 @@ failover-passed-over =
         [unregistered] { $node } wurde nicht gefragt, weil sein Member-Key abgelaufen war.
        *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
     }
-failover-absent-divided = die anderen erreichten zu wenige
+failover-absent-divided = kein anderer Knoten hätte gewinnen können
 failover-absent =
     { $by_id ->
         [true] Nicht erreichbar: { $nodes }.

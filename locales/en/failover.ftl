@@ -225,7 +225,7 @@ failover-defeat-no-quorum =
         [one] reach
        *[other] each reach
     } only { $reached } of the { $needed } voters needed
-failover-defeat-absent = the servers that had voted for { $node } couldn't join it, and voted again
+failover-defeat-absent = the servers that had voted for { $node } waited to join it until they gave up
 failover-defeat-overtaken = { $rival }'s higher { $term_word } overtook { $node }'s
 failover-obstacle-none-running =
     no node { $past ->
@@ -365,7 +365,7 @@ failover-passed-over =
         [unregistered] { $node } wasn't asked, because its member key had expired.
        *[unreachable] { $node } had more data but didn't answer.
     }
-failover-absent-divided = the others reached too few
+failover-absent-divided = no other node could have won
 failover-absent =
     { $by_id ->
         [true] It couldn't reach { $nodes }.
@@ -380,7 +380,7 @@ failover-absence =
     })
 failover-progress-turn =
     { $is_available ->
-        [true] The news hasn't reached { $node } yet.
+        [true] { $node } doesn't know yet that it won.
        *[false] { $node } is unavailable, and has to time out too.
     }
 failover-progress-synchronizing = The server with the most votes must bring a quorum up to date before it may lead.

@@ -14,12 +14,18 @@ fn a_split_bully_election_blames_neither_winner() {
 
 #[test]
 fn the_only_possible_winner_has_all_the_faults_that_made_it_so() {
-    let player = play("raft, first_leader: 1", "at: 2s, cut: {from: 2, to: 3}; at: 2s, crash: 4; at: 2s, crash: 1", 9);
-    assert_tells(&player, &["between N2 and N3 and crashed N4", "reach"]);
+    let player = play("raft, seed: 35", "at: 2s, cut: {from: 2, to: 3}; at: 2s, crash: 4; at: 2s, crash: 1", 9);
+    assert_tells(&player, &["N5 won", "between N2 and N3 and crashed N4, so no other node could"]);
 }
 
 #[test]
 fn a_missing_quorum_names_every_missing_voter() {
     let player = play("raft, first_leader: 1", "at: 2s, crash: 2; at: 2s, crash: 5; at: 2s, crash: 1", 3);
     assert_tells(&player, &["crashed N2, N5 and leader N1, so the largest connected group has 2 of 5"]);
+}
+
+#[test]
+fn a_forced_timeout_is_told_even_if_no_other_node_could_win() {
+    let script = "at: 2s, cut: {from: 2, to: 3}; at: 2s, crash: 4; at: 2s, crash: 1; at: 2050ms, timeout_now: 5";
+    assert_tells(&play("raft, first_leader: 1", script, 9), &["N5 won", "It was told to ask"]);
 }

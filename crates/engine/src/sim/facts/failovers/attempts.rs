@@ -233,8 +233,12 @@ impl Failover {
         let began = own.map_or(candidacy.from, |attempt| attempt.began.at);
         let rival = self.defeats().rfind(|(other, mark, _)| other.node != node && mark.at > began);
         let round = |term: Option<Term>| term.map(|term| term.number);
+        let is_ordered = own.is_some_and(|attempt| attempt.is_ordered);
         let head = match rival {
-            _ if electorate.len() > 1 && electorate.nodes().all(|other| other == node || !can_compete(sim, other)) => {
+            _ if !is_ordered
+                && electorate.len() > 1
+                && electorate.nodes().all(|other| other == node || !can_compete(sim, other)) =>
+            {
                 Head::Only
             }
             Some((rival, ..)) if rival.term == candidacy.term => Head::Faster,
@@ -242,7 +246,7 @@ impl Failover {
                 Head::HigherId
             }
             Some((_, _, Defeat::Preempted | Defeat::Unseated)) => Head::Higher,
-            _ if own.is_some_and(|attempt| attempt.is_ordered) => Head::Ordered,
+            _ if is_ordered => Head::Ordered,
             _ if !self.stalls.is_empty() || self.defeats().any(|(other, ..)| other.began.at < began) => Head::Next,
             _ => Head::First,
         };
