@@ -145,7 +145,7 @@ test("the automatic speed slows an election down, even after a reload", async ({
   await expect(play.speed).toHaveValue("auto");
   const wasSlowed = await watchSlowMotion(play);
   await play.play();
-  await expect(play.title).toContainText("is the leader in term 2");
+  await expect(play.title).toContainText("took over after");
   expect(await wasSlowed()).toBe(true);
   await expect(play.slowMotion).toBeHidden();
 });
@@ -156,7 +156,7 @@ test("a speed from a link stays fixed until the user chooses Auto", async ({ pag
   const wasSlowed = await watchSlowMotion(play);
   await play.crashLeader();
   await play.play();
-  await expect(play.title).toContainText("is the leader in term 2");
+  await expect(play.title).toContainText("took over after");
   expect(await wasSlowed()).toBe(false);
   await play.speed.selectOption("auto");
   await play.press("k");
