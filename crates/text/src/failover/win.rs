@@ -141,7 +141,7 @@ impl Teller<'_> {
             None if self.sim.has_service() => t!("failover-progress-service", service = self.service),
             None => self.words.find("failover.progress").map_or_else(|| self.next_timeout(), Into::into),
         };
-        // The row before is the news for one round of messages, or until the next attempt. A service holds no election.
+        // The previous row stays current for one message delay, until the next attempt, or until a service decides.
         let is_routine = self.sim.has_service()
             || failover.latest_defeat().is_some()
             || self.sim.now() <= failover.last_change().at + self.sim.network().config.latency.1;

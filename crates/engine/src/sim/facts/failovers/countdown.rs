@@ -1,4 +1,4 @@
-//! When the lease or session that had to expire was last renewed. That decides how much of its timeout was left.
+//! Tracks the last renewal of the old leader's lease or session, which determines when it expires.
 
 use super::{Detection, Failover, Means};
 use crate::sim::facts::Step;
@@ -6,16 +6,16 @@ use crate::sim::{Micros, ProcessId, Simulation};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Countdown {
-    /// When it last began.
+    /// When the countdown was last reset.
     pub from: Option<Micros>,
-    /// Whether it began because a process took up the counting, and not because of a renewal.
+    /// Whether a restart or a new ensemble leader reset the countdown, rather than a renewal.
     pub has_restarted: bool,
-    /// The server that counted in the last step.
-    keeper: Option<ProcessId>,
+    /// The server that tracks the session.
+    server: Option<ProcessId>,
 }
 
 impl Failover {
-    /// Follows the service's countdown until a step has `detected` its end. A server forgets it in that step.
+    /// Samples the countdown before it expires, because the server then discards the session.
     pub(super) fn update_countdown(&mut self, sim: &dyn Simulation, step: &Step, detected: Option<Detection>) {
         if !sim.has_service() || self.detection.is_some_and(|it| !matches!(it.means, Means::SteppedDown(_))) {
             return;
@@ -33,9 +33,9 @@ impl Failover {
                 let latest = sim.topology().servers().filter_map(|server| Some((start(server)?, server))).max();
                 if let Some((from, server)) = latest.filter(|&(from, _)| Some(from) > countdown.from) {
                     countdown.from = Some(from);
-                    countdown.has_restarted = !begins && countdown.keeper != Some(server);
+                    countdown.has_restarted = !begins && countdown.server != Some(server);
                 }
-                countdown.keeper = latest.map(|(_, server)| server);
+                countdown.server = latest.map(|(_, server)| server);
             }
             _ => {}
         }
