@@ -87,7 +87,7 @@ impl Picture {
             color: color_of(from)
                 .filter(|_| to == ProcessId::Store)
                 .or(message.term)
-                .or_else(|| color_of(from.min(to)).filter(|_| self.state.has_terms))
+                .or_else(|| color_of(if from.is_node() { from } else { to }).filter(|_| self.state.has_terms))
                 .or_else(|| color_of(from)),
             tag_lane: (f64::from(message.companions.min(2)) + 0.5) * if from < to { -1.0 } else { 1.0 },
             glyph: match self.options.boxes.message_tag(self.context(), message) {

@@ -1,6 +1,6 @@
 //! Ranks the servers in a Zab election by epoch, zxid and server ID.
 
-use conclave_engine::sim::{Inspection, ProcessId, ServerRank, Simulation, Value, sort_by_key};
+use conclave_engine::sim::{Inspection, NodeSet, ProcessId, ServerRank, Simulation, Value, sort_by_key};
 use conclave_text::headline::reachable_voters;
 
 /// The field (epoch, zxid or server ID) that decides which of two Zab votes wins.
@@ -26,7 +26,7 @@ impl DecidingField {
 
 /// The servers that can win the vote in progress, best first. `inspections` has one entry per server.
 ///
-/// Empty outside the election phase, and if a rule has been disabled, because votes may then be compared differently.
+/// Empty outside the election phase, and if the order is unknown because a contender has crashed or a rule is disabled.
 pub fn ranking(sim: &dyn Simulation, inspections: &[Inspection]) -> Vec<ServerRank> {
     if sim.facts().has_followed_leader() || sim.disabled_rules() != 0 {
         return Vec::new();
@@ -35,8 +35,13 @@ pub fn ranking(sim: &dyn Simulation, inspections: &[Inspection]) -> Vec<ServerRa
     if !is_in_state("looking") || is_in_state("leading") {
         return Vec::new();
     }
-    let eligible = connected(sim, inspections).filter(|&(node, _)| has_weight(sim, node));
-    let mut ranks: Vec<ServerRank> = eligible.filter_map(|(_, server)| server.rank).collect();
+    // A vote stays in the election even if its server has since become unavailable.
+    let backed = connected(sim, inspections).filter(|(_, server)| server.role_state.label_id == "looking");
+    let backed = backed.filter_map(|(_, server)| Some(server.proposed_leader?.candidate));
+    let contenders: NodeSet = connected(sim, inspections).map(|(node, _)| node).chain(backed).collect();
+    let servers = sim.topology().nodes().zip(inspections);
+    let eligible = servers.filter(|&(node, _)| contenders.contains(node) && has_weight(sim, node));
+    let mut ranks = eligible.map(|(_, server)| server.rank).collect::<Option<Vec<_>>>().unwrap_or_default();
     sort_by_key(&mut ranks, |rank| std::cmp::Reverse(*rank));
     ranks
 }

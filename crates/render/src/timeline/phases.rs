@@ -19,7 +19,7 @@ const FAILOVER_SHARE: f64 = 0.68;
 const MIN_SIDE_SHARE: f64 = 0.12;
 /// The most that is divided by the width of the labels. The rest is divided by time.
 const MAX_LABEL_SHARE: f64 = 0.56;
-/// A narrower track has no room for labels, and keeps an even scale.
+/// A narrower track has no room to widen each phase for its label, or to number the rows.
 const MIN_TRACK_REM: f64 = 18.0;
 const LABEL_REM: f64 = 0.75;
 
@@ -29,7 +29,7 @@ pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros,
     let period = played.failover.period();
     let from = period.from as f64;
     let until = period.until.unwrap_or(length.max(period.from + expected)) as f64;
-    if track_rem < MIN_TRACK_REM || until <= from {
+    if until <= from {
         return Vec::new();
     }
     let length = (length as f64).max(until + (until - from) / 4.0);
@@ -40,7 +40,7 @@ pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros,
         (sides * from / (from + length - until)).clamp(MIN_SIDE_SHARE, sides - MIN_SIDE_SHARE)
     };
     let mut knots = vec![(0.0, 0.0), (from, share)];
-    if period.until.is_none() {
+    if period.until.is_none() || track_rem < MIN_TRACK_REM {
         knots.push((until, share + FAILOVER_SHARE));
     } else {
         let needed: f64 = played.phases.iter().map(label_rem).sum();
@@ -170,6 +170,9 @@ fn lingering_label(scene: &TimelineScene<'_>, failover: &Failover, x: f64) -> Op
 /// Puts the number of each of the story's rows at its moment.
 pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, list: &mut DisplayList) {
     let layout = scene.layout;
+    if layout.width < MIN_TRACK_REM * layout.rem {
+        return;
+    }
     let radius = 0.47 * layout.rem;
     let size = LABEL_REM * layout.rem;
     let mut marks = [

@@ -72,3 +72,26 @@ fn votes_in_flight_name_their_candidate() {
         assert!(named > 0, "{nodes} nodes");
     }
 }
+
+#[test]
+fn the_ranking_never_leaves_out_the_server_that_has_the_votes() {
+    for (fault, expected) in [("pause", Some("Highest rank wins: N4 > N3 > N2 > N1")), ("crash", None)] {
+        let scenario = format!("{{algorithm: zab, script: [{{at: 5s, crash: 5}}, {{at: 5100ms, {fault}: 4}}]}}");
+        let picture = picture(crate::picture::run(&scenario, 5_150_000).sim.as_ref());
+        assert_eq!(labels_in(&picture.nodes[0].note)[0].text, "votes for N4");
+        assert_eq!(labels_in(&picture.ranking).first().map(|label| label.text.as_str()), expected);
+    }
+}
+
+#[test]
+fn an_old_leaders_pings_keep_the_color_of_its_epoch() {
+    let run = crate::picture::run("{algorithm: zab, script: [{at: 5s, isolate: 5}]}", 8 * SECOND);
+    let sim = run.sim.as_ref();
+    let picture = picture(sim);
+    let mut messages = Vec::new();
+    collect_visible_messages(sim, sim.now(), &mut messages);
+    messages.retain(|message| message.id.from.number() == 5 && message.term.is_none());
+    let sprites: Vec<_> = messages.iter().filter_map(|message| picture.sprite(message)).collect();
+    assert!(!sprites.is_empty() && sim.leader().is_some());
+    assert!(sprites.iter().all(|sprite| sprite.color.is_some_and(|epoch| epoch.number == 1)));
+}

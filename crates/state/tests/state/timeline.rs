@@ -169,3 +169,14 @@ fn the_overview_keeps_the_latest_failover_readable_even_after_a_rewind() {
         }
     }
 }
+
+#[test]
+fn a_narrow_overview_shows_the_outage_of_a_leader_that_is_cut_off() {
+    let (mut viewport, mut run) = show(Viewport::overview(false));
+    viewport.size = (100.0, 56.0);
+    run.apply_action(Fault::Isolate(Target::Leader));
+    run.seek(2 * END);
+    viewport.update_window(&run, false);
+    let shapes = viewport.with_scene(&run, draw_overview).shapes;
+    assert!(shapes.iter().any(|shape| matches!(shape, Shape::Text(label) if label.text.ends_with(" ms"))));
+}
