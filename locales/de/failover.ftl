@@ -263,6 +263,11 @@ failover-obstacle-favorite =
         [true] stimmten
        *[false] stimmen
     } für { $node }, dem ein Quorum fehlt
+failover-obstacle-absent =
+    die Knoten { $past ->
+        [true] warteten
+       *[false] warten
+    } auf ihren Favoriten { $node } oder auf ihren Timeout
 failover-obstacle-lock-delay = der Dienst vergibt während des Lock-Delays von { $delay } keine Lease
 failover-obstacle-failsafe = failsafe_mode lässt { $node } weiterlaufen, solange ihm alle Mitglieder antworten
 failover-obstacle-offline =
@@ -366,11 +371,7 @@ failover-passed-over =
        *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
     }
 failover-absent-divided = kein anderer Knoten hätte gewinnen können
-failover-absent =
-    { $by_id ->
-        [true] Nicht erreichbar: { $nodes }.
-       *[false] Nicht im Rennen: { $nodes }.
-    }
+failover-absent = Nicht gegen ihn angetreten: { $nodes }.
 failover-absence =
     { $nodes } ({ $state ->
         [down] ausgefallen
@@ -383,7 +384,7 @@ failover-progress-turn =
         [true] { $node } weiß es noch nicht.
        *[false] { $node } ist nicht verfügbar und muss erst ausscheiden.
     }
-failover-progress-synchronizing = Der gewählte Server muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
+failover-progress-synchronizing = { $node } ist gewählt und muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
 failover-progress-service =
     { $service ->
         [queue] Der erste verbundene Client in der Warteschlange wird führen.
@@ -432,7 +433,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
 failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
 failover-cost-other-winners = { $nodes } beanspruchten jeweils den Sieg
-failover-cost-late-outage = Während { $time } von { $total } arbeitete kein Leader.
+failover-cost-late-outage = In den letzten { $time } arbeitete kein Leader.
 
 ## Where the time went
 

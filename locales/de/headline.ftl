@@ -92,7 +92,9 @@ headline-pre-vote = { $node } startet eine PreVote-Runde
 headline-asking = { $node } bittet um { $unit }
 headline-votes-to-lead = { $node } hat { $count } von { $needed } nötigen { $unit }, um{ $in_term } Leader zu werden.
 headline-refused = { $voter } verweigerte { $node } die Stimme: { $reason }.
-headline-election-lost = { $node } hat die Wahl verloren
+headline-cannot-win = { $node } kann diese Wahl nicht gewinnen
+headline-without-quorum = Kein Quorum für { $nodes }
+headline-awaiting = Warten auf { $node }
 headline-joint-vote-count = { $node } hat { $counts }.
 headline-split-vote = Split Vote{ $in_term }
 
@@ -164,7 +166,7 @@ headline-without-service =
     } { $node } erreicht { $service } nicht
 headline-leader-cut-off = Leader { $node } hat Follower verloren
 headline-primary = { $node } ist der Primary
-headline-synchronizing = Der Gewinner sammelt seine Follower
+headline-synchronizing = { $node } sammelt seine Follower
 headline-healthy = Alle Knoten laufen und sind verbunden.
 headline-challenged = { $node } hat eine Wahl begonnen, obwohl { $leader } noch läuft.
 headline-cut-off =

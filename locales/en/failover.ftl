@@ -260,9 +260,14 @@ failover-obstacle-service-unreachable =
     } reach { $service }
 failover-obstacle-favorite =
     { $past ->
-        [true] the servers kept voting for { $node }, which couldn't
-       *[false] the servers keep voting for { $node }, which can't
+        [true] the servers kept choosing { $node }, which couldn't
+       *[false] the servers keep choosing { $node }, which can't
     } reach a quorum
+failover-obstacle-absent =
+    { $past ->
+        [true] the nodes that had settled on { $node } had to wait for it or time out
+       *[false] the nodes that settled on { $node } must wait for it until they time out
+    }
 failover-obstacle-lock-delay = the service grants no lease during the lock delay of { $delay }
 failover-obstacle-failsafe = failsafe_mode keeps { $node } running while every member answers it
 failover-obstacle-offline =
@@ -320,7 +325,7 @@ failover-head-faster = It reached the voters first
 failover-head-higher = It had the higher { $term_word }
 failover-head-only = Only it could reach enough voters
 failover-head-higher-id = Its higher ID broke a tie between two ballots
-failover-choice-votes = { $head }, and it got a majority: { $count } of { $total } { $unit }.
+failover-choice-votes = { $head }, and it won on reaching a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
 failover-choice-server-id = Of the servers that tied for the newest log, it had the highest ID.
@@ -366,11 +371,7 @@ failover-passed-over =
        *[unreachable] { $node } had more data but didn't answer.
     }
 failover-absent-divided = no other node could have won
-failover-absent =
-    { $by_id ->
-        [true] It couldn't reach { $nodes }.
-       *[false] { $nodes } couldn't compete.
-    }
+failover-absent = It didn't have to compete with { $nodes }.
 failover-absence =
     { $nodes } ({ $state ->
         [down] down
@@ -383,7 +384,7 @@ failover-progress-turn =
         [true] { $node } doesn't know yet that it won.
        *[false] { $node } is unavailable, and has to time out too.
     }
-failover-progress-synchronizing = The server with the most votes must bring a quorum up to date before it may lead.
+failover-progress-synchronizing = { $node } won the vote, and must bring a quorum up to date before it may lead.
 failover-progress-service =
     { $service ->
         [queue] The first connected client in the queue will lead.
@@ -432,7 +433,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
 failover-cost-other-winners = { $nodes } each claimed the win
-failover-cost-late-outage = No leader worked for { $time } of the { $total }.
+failover-cost-late-outage = No leader worked for the last { $time }.
 
 ## Where the time went
 

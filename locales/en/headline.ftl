@@ -97,7 +97,9 @@ headline-pre-vote = { $node } starts a PreVote round
 headline-asking = { $node } is asking for { $unit }
 headline-votes-to-lead = { $node } has { $count } of the { $needed } { $unit } needed to lead{ $in_term }.
 headline-refused = { $voter } refused to vote for { $node }: { $reason }.
-headline-election-lost = { $node } lost the election
+headline-cannot-win = { $node } can't win this election
+headline-without-quorum = { $nodes } can't reach a quorum
+headline-awaiting = Waiting for { $node } to lead
 headline-joint-vote-count = { $node } has { $counts }.
 headline-split-vote = Split vote{ $in_term }
 
@@ -170,7 +172,7 @@ headline-without-service =
     } { $node } can't reach { $service }
 headline-leader-cut-off = Leader { $node } has lost followers
 headline-primary = { $node } is the primary
-headline-synchronizing = The winner is gathering its followers
+headline-synchronizing = { $node } is gathering its followers
 headline-healthy = Every node is running and connected.
 headline-challenged = { $node } has started an election, although { $leader } is still running.
 headline-cut-off =

@@ -28,7 +28,7 @@ test("typed logs get candidate buttons, hidden answers and a handout", async ({ 
   expect(image).not.toMatch(/can(.{1,6}t)? win/);
   await share.close();
   await button("N2").click();
-  await expect(play.title).toHaveText("N2 lost the election");
+  await expect(play.title).toHaveText("N2 can't win this election");
   await page.reload();
   await button("N3").click();
   await expect(play.title).toContainText("N3 is the leader");

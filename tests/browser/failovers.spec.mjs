@@ -25,7 +25,7 @@ test("the rows tell a failover, and each goes to its moment", async ({ page }) =
   await play.failoverRows.nth(1).click();
   await expect(play.title).toHaveText("N4 is asking for votes");
   await play.failoverRows.nth(2).getByRole("button").first().press("Enter");
-  await expect(play.title).toHaveText("N4 lost the election");
+  await expect(play.title).toHaveText("N4 can't win this election");
 });
 
 test("a phone shows the current row, and the others with the phases on a tap", async ({ page }) => {

@@ -39,7 +39,7 @@ test("Figure 7 tries a candidate with one click, and Figure 8 steps by panel", a
   const play = new PlayPage(page);
   await play.open("#/play/raft-figure-7");
   await play.hint.getByRole("button", { name: "(f)" }).click();
-  await expect(play.title).toHaveText("(f) lost the election");
+  await expect(play.title).toHaveText("(f) can't win this election");
   await play.hint.getByRole("button", { name: "(a)" }).click();
   await expect(play.title).toContainText("(a) is the leader");
   await play.chooseScenario("raft-figure-8");

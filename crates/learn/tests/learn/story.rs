@@ -122,13 +122,13 @@ fn stops_after_timeout(scenario: &str, at: Micros, node: u8) -> Vec<String> {
 #[test]
 fn next_stops_at_every_kind_of_failed_election() {
     let stale = "nodes: 3, initial: { 1: { log: [1, 1] }, 2: { log: [1, 1] }, 3: { log: [1] } }";
-    let lost = "N3 lost the election. N1 and N2 refused, because N3's log is shorter.";
+    let lost = "N3 can't win this election. N1 and N2 refused, because N3's log is shorter.";
     let cases = [
         (stale.to_owned(), 0, lost),
         // The candidate steps down at the deciding refusal.
         (format!("{stale}, settings: {{ refused_by_quorum_steps_back: true }}"), 0, lost),
         // The first refusal carries a higher term.
-        ("nodes: 3, initial: { 1: { term: 5 }, 2: { term: 5 } }".to_owned(), 0, "N3 lost the election."),
+        ("nodes: 3, initial: { 1: { term: 5 }, 2: { term: 5 } }".to_owned(), 0, "N3 can't win this election."),
         // Another candidate can still win.
         (
             "nodes: 3, initial: { 1: { log: [1] }, 2: { log: [1] }, 3: { term: 1 } }, script: [{ at: 0ms, timeout_now: 1 }], \

@@ -94,8 +94,8 @@ impl Teller<'_> {
         let outage = phases.iter().filter(|phase| phase.kind != PhaseKind::StillLeading);
         // Round as the phases do, so that the printed figures add up.
         let time = format_duration(outage.map(|phase| printed_span(phase.from, phase.until)).sum());
-        if phases.first().is_some_and(|phase| phase.kind == PhaseKind::StillLeading) {
-            Some(t!("failover-cost-late-outage", time, total = self.time_until(ended)))
+        if phases.iter().rposition(|phase| phase.kind == PhaseKind::StillLeading) == Some(0) {
+            Some(t!("failover-cost-late-outage", time))
         } else if cost.outage > 0 {
             Some(t!("failover-cost-outage", time, has_quorums = self.sim.has_node_quorums()))
         } else {

@@ -1,16 +1,15 @@
-//! The row that says who noticed, or which countdown the cluster is waiting for.
+//! The row that says who noticed, and how.
 
-use super::{Row, RowKind, Teller, phase_name};
+use super::{Row, RowKind, Teller};
 use crate::formatting::{format_duration, printed_span};
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
-use conclave_engine::sim::Role;
-use conclave_engine::sim::facts::failovers::{Detection, Failover, Means, PhaseKind, Problem};
+use conclave_engine::sim::facts::failovers::{Detection, Failover, Means};
 
 impl Teller<'_> {
     pub(super) fn detection(&self) -> Option<Row> {
-        let Some(detection) = self.failover.detection else { return self.awaited_detection() };
+        let detection = self.failover.detection?;
         let node = self.name(detection.process);
         let title = match detection.means {
             Means::Ordered | Means::AlreadyElecting | Means::Started | Means::Rebalance => t!("failover-acted", node),
@@ -65,46 +64,5 @@ impl Teller<'_> {
             Means::OwnLease => t!("failover-means-own-lease").into(),
             Means::Rebalance => t!("failover-means-rebalance").into(),
         }
-    }
-
-    fn awaited_detection(&self) -> Option<Row> {
-        let failover = self.failover;
-        if failover.win.is_some() || failover.current_stall().is_some() || !failover.attempts.is_empty() {
-            return None;
-        }
-        let timeout = format_duration(self.sim.failover_rules().timeout);
-        let text = match failover.cause.problem {
-            Problem::Rival(_) => t!("failover-awaits-heartbeat").into(),
-            Problem::Startup => self.next_timeout(),
-            _ if self.sim.nodes().any(|node| self.sim.inspect(node.id()).leader_expiry.is_some()) => {
-                t!("failover-awaits-lapse", timeout)
-            }
-            _ if self.sim.has_service() => {
-                t!("failover-awaits-expiry", service = self.service, leader = self.old_leader(), timeout)
-            }
-            _ if self.sim.nodes().any(|node| node.is_up() && node.role() == Role::Candidate)
-                && !self.sim.has_node_quorums()
-                && let Some(progress) = self.words.find("failover.progress") =>
-            {
-                progress.into()
-            }
-            _ if self.sim.facts().has_late_heartbeats(failover) => {
-                t!("failover-awaits-silence", leader = self.old_leader())
-            }
-            _ => self.next_timeout(),
-        };
-        Some(Row::new(RowKind::Detection, None, phase_name(self.sim, failover, PhaseKind::Detection), vec![text]))
-    }
-
-    /// Says whose timer runs out next.
-    pub(super) fn next_timeout(&self) -> String {
-        if self.sim.now() < self.words.last_scripted_timeout {
-            return t!("headline-scripted-timeout").into();
-        }
-        let Some((due_at, node)) = self.sim.facts().next_timeout() else { return t!("headline-no-timers").into() };
-        let id = if self.failover.previous.is_some() { "runs" } else { "waits" };
-        self.words.sentence("headline", id, |key| {
-            Some(if key == "node" { node.to_string() } else { format_duration(due_at - self.sim.now()) })
-        })
     }
 }

@@ -5,6 +5,7 @@ mod cost;
 mod detection;
 mod faults;
 mod phases;
+mod progress;
 mod setbacks;
 mod win;
 
@@ -110,8 +111,14 @@ impl Account {
 pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account {
     let teller = Teller { words, sim, failover, service: service_kind(sim) };
     let names = Names::from_sim(sim);
-    let rows =
-        [Some(teller.cause()), teller.detection(), teller.setbacks(), teller.win(), teller.cost(), teller.missing()];
+    let rows = [
+        Some(teller.cause()),
+        teller.detection(),
+        teller.setbacks(),
+        teller.win().or_else(|| teller.progress()),
+        teller.cost(),
+        teller.missing(),
+    ];
     let mut rows: Vec<Row> = rows.into_iter().flatten().collect();
     if failover.is_detected_late() {
         rows.swap(1, 2);

@@ -21,7 +21,10 @@ impl Teller<'_> {
         };
         let title = match (ended().next_back(), defeats.first()) {
             (Some((stall, _)), _) => {
-                sentences.insert(0, self.describe_stall(stall));
+                let earlier = ended().map(|(other, _)| other).rfind(|other| other.obstacle.id() != stall.obstacle.id());
+                for told in [stall].into_iter().chain(earlier) {
+                    sentences.insert(0, self.describe_stall(told));
+                }
                 let time = format_duration(ended().map(|(_, time)| time).sum());
                 match stall.repairs.all().last().map(|repair| &repair.action) {
                     Some(repair) => t!(
@@ -137,10 +140,7 @@ impl Teller<'_> {
 
     /// A sentence that gives `clause` as the result of the faults, if there are any.
     pub(super) fn because_of(&self, faults: &Faults, clause: &str) -> String {
-        match self.name_later_faults(faults) {
-            Some(faults) => t!("failover-result-of", faults, clause),
-            None => sentence_case(clause) + ".",
-        }
+        as_result(self.name_later_faults(faults), clause)
     }
 
     pub(super) fn missing(&self) -> Option<Row> {
@@ -169,6 +169,7 @@ impl Teller<'_> {
                 t!("failover-obstacle-service-unreachable", past, service = self.service_name())
             }
             Obstacle::UnreachableFavorite(node) => t!("failover-obstacle-favorite", past, node),
+            Obstacle::AbsentWinner { winner, .. } => t!("failover-obstacle-absent", past, node = winner),
             Obstacle::Bypassed(node) => t!("failover-obstacle-bypassed", past, node),
             Obstacle::LockDelay(delay) => t!("failover-obstacle-lock-delay", delay = format_duration(delay)),
             Obstacle::Failsafe => t!("failover-obstacle-failsafe", node = self.old_leader()),
@@ -178,12 +179,14 @@ impl Teller<'_> {
             }
             Obstacle::Yields { node, rival } => t!("failover-obstacle-yields", past, node, rival),
         };
-        // The count adds up only with all of its faults, including those of the cause.
-        match self.name_later_faults(&stall.faults).and(self.name_faults(&stall.faults)) {
-            Some(faults) if matches!(stall.obstacle, Obstacle::NoQuorum { .. }) => {
-                t!("failover-result-of", faults, clause)
-            }
-            _ => self.because_of(&stall.faults, &clause),
-        }
+        // An obstacle follows from all of its faults together, including those that the cause has named.
+        as_result(self.name_later_faults(&stall.faults).and(self.name_faults(&stall.faults)), &clause)
+    }
+}
+
+fn as_result(faults: Option<String>, clause: &str) -> String {
+    match faults {
+        Some(faults) => t!("failover-result-of", faults, clause),
+        None => sentence_case(clause) + ".",
     }
 }

@@ -1,15 +1,14 @@
-//! The row that says who won and why, or how far the election has come.
+//! The row that says who won and why.
 
-use super::{Row, RowKind, Teller, phase_name};
+use super::{Row, RowKind, Teller};
 use crate::formatting::{format_bytes, format_list, format_node_set, format_zxid};
-use crate::inspector::joint_tally;
 use crate::t;
 use conclave_engine::sim::NodeSet;
 use conclave_engine::sim::facts::failovers::{Absence, Choice, Head, Means, PhaseKind, Win};
 
 impl Teller<'_> {
     pub(super) fn win(&self) -> Option<Row> {
-        let Some(win) = &self.failover.win else { return self.progress() };
+        let win = self.failover.win.as_ref()?;
         let node = win.node;
         let title = match (&win.choice, win.term) {
             (Choice::Recovered(_) | Choice::KeptSession, _) => t!("failover-kept", node),
@@ -105,50 +104,6 @@ impl Teller<'_> {
             (!nodes.is_empty()).then(|| t!("failover-absence", nodes = format_node_set(nodes), state))
         };
         let groups: Vec<String> = states.into_iter().filter_map(describe).collect();
-        // Without a quorum, a node that is cut off holds an election of its own.
-        let by_id = matches!(win.choice, Choice::HighestId(_));
-        if groups.is_empty() { String::new() } else { t!("failover-absent", by_id, nodes = format_list(&groups)) }
-    }
-
-    fn progress(&self) -> Option<Row> {
-        let failover = self.failover;
-        if failover.current_stall().is_some() || failover.detection.is_none() && failover.attempts.is_empty() {
-            return None;
-        }
-        let text = match failover.leading_attempt() {
-            Some(attempt) if self.sim.has_service() => {
-                let node = self.sim.node(attempt.node);
-                let is_available = node.is_up() && node.reaches_service();
-                let text = t!("failover-progress-turn", node = attempt.node, is_available);
-                let row = Row::new(RowKind::Win, None, t!("failover-next", node = attempt.node), vec![text]);
-                return Some(Row { is_routine: is_available, ..row });
-            }
-            Some(attempt) => match joint_tally(&self.sim.inspect(attempt.node)) {
-                Some(counts) => t!("headline-joint-vote-count", node = attempt.node, counts),
-                None => {
-                    let count = attempt.votes.len();
-                    t!(
-                        "headline-votes-to-lead",
-                        in_term = self.words.in_term(attempt.term),
-                        node = attempt.node,
-                        count,
-                        needed = attempt.needed,
-                        unit = self.unit(attempt.asks_for)
-                    )
-                }
-            },
-            None if failover.chosen.is_some() => t!("failover-progress-synchronizing").into(),
-            None if self.sim.has_service() => t!("failover-progress-service", service = self.service),
-            None => self.words.find("failover.progress").map_or_else(|| self.next_timeout(), Into::into),
-        };
-        // The previous row stays current for one message delay, until the next attempt, or until a service decides.
-        let is_routine = self.sim.has_service()
-            || failover.latest_defeat().is_some()
-            || self.sim.now() <= failover.last_change().at + self.sim.network().config.latency.1;
-        let title = match failover.chosen {
-            Some(_) => phase_name(self.sim, failover, PhaseKind::Synchronization),
-            None => t!("failover-undecided").into(),
-        };
-        Some(Row { is_routine, ..Row::new(RowKind::Win, None, title, vec![text]) })
+        if groups.is_empty() { String::new() } else { t!("failover-absent", nodes = format_list(&groups)) }
     }
 }

@@ -20,7 +20,7 @@ use crate::lookup::Words;
 use crate::names::Names;
 use crate::{store_damage, store_writes};
 use conclave_engine::sim::Simulation;
-use conclave_engine::sim::facts::failovers::Failover;
+use conclave_engine::sim::facts::failovers::{Activity, Failover};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Severity {
@@ -122,7 +122,9 @@ fn summarize(sim: &dyn Simulation, account: &Account) -> Option<String> {
         RowKind::Cost if sim.facts().acting_leaders().len() > 1 && !last.text.is_empty() => Some(last.text.clone()),
         RowKind::Cost if failover.previous.is_none() => text_of(RowKind::Win),
         RowKind::Cost => Some(format!("{} {}.", text_of(RowKind::Win)?, last.title)),
-        RowKind::Win if failover.latest_defeat().is_some() => text_of(RowKind::Setbacks),
+        RowKind::Win if sim.facts().activity(failover).is_some_and(Activity::is_setback) => {
+            text_of(RowKind::Setbacks).or_else(|| text_of(RowKind::Win))
+        }
         RowKind::Win if last.mark.is_some() && sim.facts().has_rival_claims() => Some(last.in_full()),
         _ => Some(last.text.clone()),
     }

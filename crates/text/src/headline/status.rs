@@ -5,7 +5,7 @@ use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::Words;
 use crate::t;
 use conclave_engine::sim::facts::Standing;
-use conclave_engine::sim::facts::failovers::{Defeat, Failover, Obstacle, Problem};
+use conclave_engine::sim::facts::failovers::{Activity, Defeat, Failover, Obstacle, Problem};
 use conclave_engine::sim::{Node, ProcessId, QuorumKind, Simulation};
 
 /// The title, with the default names of the nodes.
@@ -62,21 +62,18 @@ pub fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Str
 }
 
 fn election_title(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<String> {
-    if sim.has_service() || failover.current_stall().is_some() {
-        return None;
-    }
-    if let Some(attempt) = failover.leading_attempt() {
-        return Some(campaign_title(words, attempt.node, attempt.asks_for));
-    }
-    match failover.latest_defeat() {
-        Some((attempt, Defeat::SplitVote(_))) => Some(t!("headline-split-vote", in_term = words.in_term(attempt.term))),
-        Some((attempt, _)) => Some(t!("headline-election-lost", node = attempt.node)),
-        None if failover.chosen.is_some() => Some(t!("headline-synchronizing").into()),
-        None => {
-            let is_electing = sim.nodes().any(|node| node.is_up() && node.standing() == Standing::Candidate);
-            failover.detection.filter(|_| is_electing).map(|_| t!("headline-election").into())
+    Some(match sim.facts().activity(failover)? {
+        Activity::Blocked(Obstacle::AbsentWinner { winner, .. }) => t!("headline-awaiting", node = winner),
+        Activity::Blocked(_) | Activity::Vacancy | Activity::Turn(_) | Activity::Idle => return None,
+        Activity::Campaign(attempt) => campaign_title(words, attempt.node, attempt.asks_for),
+        Activity::WithoutQuorum(nodes) => t!("headline-without-quorum", nodes = format_node_set(nodes)),
+        Activity::Defeated(attempt, Defeat::SplitVote(_)) => {
+            t!("headline-split-vote", in_term = words.in_term(attempt.term))
         }
-    }
+        Activity::Defeated(attempt, _) => t!("headline-cannot-win", node = attempt.node),
+        Activity::SharedElection => t!("headline-election").into(),
+        Activity::Synchronization(node) => t!("headline-synchronizing", node),
+    })
 }
 
 fn campaign_title(words: &Words, node: ProcessId, asks_for: Option<QuorumKind>) -> String {

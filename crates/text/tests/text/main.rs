@@ -1,6 +1,7 @@
 //! Tests of headlines, explanations and the glossary.
 
 mod failover {
+    mod activity;
     mod cases;
     mod combined_faults;
     mod helpers;

@@ -1,8 +1,8 @@
 //! How Bully and its variants choose a coordinator, for the account of a failover.
 
 use super::settings::BullySettings;
-use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal};
-use crate::sim::{ProcessId, Simulation, Value, field_by_id};
+use crate::sim::facts::failovers::{Choice, FailoverRules, Obstacle, PhaseKind, Signal};
+use crate::sim::{ProcessId, Role, Simulation, Value, field_by_id};
 
 pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
     let mut rules = FailoverRules {
@@ -11,7 +11,7 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
             step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
         },
         choice: |sim, _, node| Some(Choice::by_id(sim, node)),
-        obstacle,
+        obstacle: |sim, _| lack_of_quorum(sim).or_else(|| absent_winner(sim)),
         ..FailoverRules::without_votes(settings.silence_timeout, &["silence"])
     };
     if settings.standby {
@@ -22,7 +22,18 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
     rules
 }
 
-fn obstacle(sim: &dyn Simulation, _: &Failover) -> Option<Obstacle> {
+/// After an OK, a candidate waits for that node's Coordinator message. The lower candidates defer to it in turn.
+fn absent_winner(sim: &dyn Simulation) -> Option<Obstacle> {
+    let candidates = sim.nodes_where(|node| node.is_up() && node.role() == Role::Candidate);
+    let highest =
+        candidates.nodes().reduce(|best, node| if sim.labels().ids.is_higher(node, best) { node } else { best })?;
+    let winner = *sim.inspect(highest).waits_for.first()?;
+    let reached = sim.node(highest).connected_nodes();
+    (!reached.contains(winner) && (candidates - reached).is_empty())
+        .then(|| Obstacle::AbsentWinner { winner, waiting: highest.into() })
+}
+
+fn lack_of_quorum(sim: &dyn Simulation) -> Option<Obstacle> {
     let key = field_by_id(sim.setting_fields(), "quorum")?.key;
     let Value::Count(quorum @ 2..) = sim.setting(ProcessId::Node(1), key) else { return None };
     Obstacle::lack_of_quorum(sim, quorum as usize)

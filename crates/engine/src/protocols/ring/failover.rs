@@ -1,11 +1,14 @@
 //! How the ring chooses a leader, for the account of a failover.
 
+use super::process::RingTimer;
 use super::settings::{Direction, RingSettings};
 use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal};
+use crate::sim::protocol::Timer;
 use crate::sim::{ProcessId, Role, Simulation};
 
 pub(super) fn rules(settings: &RingSettings) -> FailoverRules {
     FailoverRules {
+        is_active: |node| node.timer_due_at(RingTimer::Ack.number()).is_some(),
         signal: |sim, step| step.is_timer(sim, "election").then_some(Signal::Restarted(None)),
         wait: |sim, step, _, silent| {
             step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))

@@ -3,14 +3,14 @@
 use super::settings::ZabSettings;
 use crate::sim::facts::Step;
 use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal, Wait};
-use crate::sim::{NodeSet, Note, ProcessId, Simulation};
+use crate::sim::{Node, NodeSet, Note, ProcessId, Simulation};
 
 pub(super) fn rules(settings: &ZabSettings) -> FailoverRules {
     FailoverRules {
         counts_votes: false,
         signal,
         wait,
-        obstacle,
+        obstacle: |sim, failover| unreachable_favorite(sim, failover).or_else(|| absent_winner(sim)),
         ..FailoverRules::voting(settings.sync_timeout(), &["tick_time"])
     }
 }
@@ -51,7 +51,19 @@ fn compare(sim: &dyn Simulation, node: ProcessId) -> Option<Choice> {
     Some(Choice::Rank { own, runner_up })
 }
 
-fn obstacle(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
+/// A server that joins the winner of a vote doesn't vote again until it gives up, which can leave too few for a quorum.
+fn absent_winner(sim: &dyn Simulation) -> Option<Obstacle> {
+    let awaited = |node: Node| {
+        let leader = node.known_leader().filter(|&leader| sim.facts().last_elected() != Some(leader))?;
+        (node.is_up() && !node.connected_nodes().contains(leader) && node.reaches_quorum()).then_some(leader)
+    };
+    let winner = sim.nodes().find_map(awaited)?;
+    let waiting = sim.nodes_where(|node| awaited(node) == Some(winner));
+    let has_quorum = |node: Node| sim.is_quorum(node.id(), node.connected_nodes() - waiting);
+    (!sim.nodes().any(has_quorum)).then_some(Obstacle::AbsentWinner { winner, waiting })
+}
+
+fn unreachable_favorite(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
     if sim.network().cut_count == 0 {
         return None;
     }

@@ -106,7 +106,7 @@ fn a_broken_ring_is_blocked_until_its_repair_and_then_waits_for_a_timer() {
 #[test]
 fn zab_blames_a_winner_that_is_gone() {
     let player = play("zab", "at: 5s, crash: 5; at: 5150ms, crash: 4", 12);
-    assert_tells(&player, &["crashed N4", "voted for N4", "N3 won"]);
+    assert_tells(&player, &["crashed N4", "settled on N4", "N3 won"]);
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn zab_stays_blocked_between_its_rounds_and_names_the_faults() {
     let mut player = play("zab", "at: 5s, cut: {from: 3, to: 4}; at: 5s, crash: 1; at: 5s, crash: 5", 6);
     for _ in 0..500 {
         player.advance(10 * MILLISECOND);
-        assert_tells(&player, &["No node can take over.", "between N3 and N4 and crashed N1", "voting for N4"]);
+        assert_tells(&player, &["No node can take over.", "between N3 and N4 and crashed N1", "choosing N4"]);
     }
 }
 

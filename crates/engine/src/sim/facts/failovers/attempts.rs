@@ -121,9 +121,9 @@ impl Failover {
 
     /// Whether an attempt only ran out its timer during an obstacle or just after it. The obstacle explains its failure.
     pub(super) fn is_stalled(&self, attempt: &Attempt) -> bool {
-        let Some((failed, Defeat::Unfinished)) = attempt.defeat else { return false };
-        let overlaps = |stall: &Stall| stall.began <= failed && stall.ended.is_none_or(|end| attempt.began <= end);
-        attempt.faults.is_empty() && self.stalls.iter().any(overlaps)
+        let Some((failed, Defeat::Unfinished | Defeat::ChosenInAbsence)) = attempt.defeat else { return false };
+        let overlaps = |stall: &&Stall| stall.began <= failed && stall.ended.is_none_or(|end| attempt.began <= end);
+        self.stalls.iter().filter(overlaps).any(|stall| attempt.faults.without(&stall.faults).is_empty())
     }
 
     /// Takes back a result that didn't last.

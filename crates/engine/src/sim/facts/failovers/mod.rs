@@ -2,6 +2,7 @@
 //!
 //! The account has the same form in every algorithm. Each protocol supplies only its [`FailoverRules`].
 
+mod activity;
 mod attempts;
 mod cause;
 mod choice;
@@ -16,6 +17,7 @@ mod rules;
 mod suspicions;
 mod tracker;
 
+pub use activity::Activity;
 pub use attempts::{Attempt, Defeat};
 pub use cause::{Cause, Problem, Silence};
 pub use choice::{Absence, Appointment, Choice, Head, OtherWinner, Win};
@@ -32,7 +34,7 @@ pub(in crate::sim) use tracker::FailoverTracker;
 
 use super::{Candidacy, Facts, Period};
 use crate::sim::network::message::Shape;
-use crate::sim::{EventId, MessageRef, Micros, Node, ProcessId, Role, Simulation};
+use crate::sim::{EventId, MessageRef, Micros, Node, ProcessId, Simulation};
 use std::sync::Arc;
 
 /// The step in which something happened.
@@ -139,15 +141,6 @@ impl Failover {
         self.first_setback().zip(self.detection).is_some_and(|(setback, detection)| setback < detection.mark)
     }
 
-    /// The campaign that has just lost, while the cluster waits for the next one.
-    pub fn latest_defeat(&self) -> Option<(&Attempt, Defeat)> {
-        let (attempt, mark, defeat) = self.defeats().max_by_key(|&(_, mark, _)| mark)?;
-        let is_waiting = self.win.is_none()
-            && self.leading_attempt().is_none()
-            && self.stalls.last().is_none_or(|stall| stall.began < mark);
-        (is_waiting && attempt.asks_for.is_some()).then_some((attempt, defeat))
-    }
-
     /// The latest step that added a part to the account.
     pub fn last_change(&self) -> Mark {
         let parts = [
@@ -237,9 +230,10 @@ impl<'a> Facts<'a> {
         let hears_leader = |node: Node| {
             node.known_leader().is_some_and(|it| sim.node(it).is_up() && sim.node(it).is_leader() && node.hears(it))
         };
-        let waiting = sim.nodes().filter(|&node| obstacle::takes_part(sim, node.id()) && !node.is_leader());
-        // Without votes to count, a candidate's timer ends its election instead of starting one.
-        let waiting = waiting.filter(|node| sim.failover_rules().counts_votes || node.role() == Role::Follower);
+        // A node without a quorum can be the first to notice, but it can't end the failover.
+        let is_detected = self.latest_failover().is_some_and(|failover| failover.detection.is_some());
+        let matters = if is_detected { obstacle::can_compete } else { obstacle::takes_part };
+        let waiting = sim.nodes().filter(|&node| matters(sim, node.id()) && !node.is_leader());
         let deadlines = waiting.filter_map(|node| {
             Some((hears_leader(node), sim.inspect(node.id()).timer_progress?.due_at.max(sim.now()), node.id()))
         });

@@ -39,6 +39,11 @@ pub enum Obstacle {
     ServiceUnreachable,
     /// The servers that could win all vote for this one, which can't reach a quorum.
     UnreachableFavorite(ProcessId),
+    /// The election has settled on `winner`, which can't answer. The `waiting` nodes must time out before the next one.
+    AbsentWinner {
+        winner: ProcessId,
+        waiting: NodeSet,
+    },
     /// The ring leads around the highest candidate, so its ID never returns to it.
     Bypassed(ProcessId),
     /// The service grants no lease for this long after one has expired.
@@ -67,6 +72,7 @@ impl Obstacle {
             Obstacle::ServiceDown { .. } => "service_down",
             Obstacle::ServiceUnreachable => "service_unreachable",
             Obstacle::UnreachableFavorite(_) => "unreachable_favorite",
+            Obstacle::AbsentWinner { .. } => "absent_winner",
             Obstacle::Bypassed(_) => "bypassed",
             Obstacle::LockDelay(_) => "lock_delay",
             Obstacle::Failsafe => "failsafe",
@@ -97,6 +103,20 @@ impl Obstacle {
             return Some(Obstacle::NoJointQuorum);
         }
         Obstacle::lack_of_quorum(sim, sim.members().quorum()).or(Some(Obstacle::NoValidQuorum))
+    }
+
+    /// The faults behind an obstacle that comes from missing links or nodes.
+    fn faults(self, sim: &dyn Simulation, log: &FaultLog) -> Option<Faults> {
+        Some(match self {
+            Obstacle::NoQuorum { node, .. } | Obstacle::UnreachableFavorite(node) => {
+                log.separating(sim, node, &ProcessId::is_node)
+            }
+            Obstacle::AbsentWinner { winner, waiting } => {
+                log.separating(sim, waiting.nodes().next()?, &|peer| peer == winner)
+            }
+            Obstacle::Bypassed(node) => log.separating(sim, node, &|peer| sim.node(peer).is_up()),
+            _ => return None,
+        })
     }
 
     /// `None` if a node reaches `needed` voters.
@@ -130,22 +150,26 @@ pub(super) fn takes_part(sim: &dyn Simulation, node: ProcessId) -> bool {
 impl Failover {
     pub(super) fn update_stall(&mut self, sim: &dyn Simulation, log: &FaultLog) {
         let Some(obstacle) = Obstacle::find(sim, self) else { return self.end_stall(sim, log) };
+        // The wait for a winner is a phase of its own.
+        if matches!(obstacle, Obstacle::AbsentWinner { .. })
+            && self.current_stall().is_some_and(|stall| stall.obstacle.id() != obstacle.id())
+        {
+            self.end_stall(sim, log);
+        }
         // An obstacle that comes back by itself was never gone.
         let continues = |stall: &&mut Stall| {
             stall.ended.is_none_or(|ended| stall.obstacle == obstacle && sim.facts().last_fault_at() < ended.at)
         };
         if let Some(stall) = self.stalls.last_mut().filter(continues) {
-            stall.obstacle = obstacle;
+            if std::mem::replace(&mut stall.obstacle, obstacle) != obstacle
+                && let Some(faults) = obstacle.faults(sim, log)
+            {
+                stall.faults = faults;
+            }
             stall.ended = None;
             return;
         }
-        let mut faults = match obstacle {
-            Obstacle::NoQuorum { node, .. } | Obstacle::UnreachableFavorite(node) => {
-                log.separating(sim, node, &ProcessId::is_node)
-            }
-            Obstacle::Bypassed(node) => log.separating(sim, node, &|peer| sim.node(peer).is_up()),
-            _ => Faults::default(),
-        };
+        let mut faults = obstacle.faults(sim, log).unwrap_or_default();
         faults.add(log.current.as_ref());
         // Some obstacles show only in the election that they make fail.
         let doomed = self

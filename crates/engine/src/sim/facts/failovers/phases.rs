@@ -1,6 +1,6 @@
 //! Where the time of a failover went.
 
-use super::{Failover, Mark};
+use super::{Failover, Mark, Obstacle};
 use crate::sim::facts::Facts;
 use crate::sim::{Micros, NodeSet, sort_by_key};
 
@@ -129,7 +129,11 @@ impl Facts<'_> {
         }
         add(PhaseKind::StillLeading, working_since.unwrap_or(end), end);
         for stall in &failover.stalls {
-            add(PhaseKind::Blocked, stall.began.at, stall.ended.map_or(end, |mark| mark.at));
+            let kind = match stall.obstacle {
+                Obstacle::AbsentWinner { winner, .. } => PhaseKind::Unanswered(winner.into()),
+                _ => PhaseKind::Blocked,
+            };
+            add(kind, stall.began.at, stall.ended.map_or(end, |mark| mark.at));
         }
         // A wait in an attempt that failed is part of that attempt.
         let last_defeat = failover.last_defeat().unwrap_or_default().at;

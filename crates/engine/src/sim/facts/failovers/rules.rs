@@ -2,7 +2,7 @@
 
 use super::{Choice, Failover, Means, Obstacle, PhaseKind};
 use crate::sim::facts::Step;
-use crate::sim::{Micros, NodeSet, ProcessId, SECOND, Simulation};
+use crate::sim::{Micros, Node, NodeSet, ProcessId, SECOND, Simulation};
 
 /// How a protocol detects a lost leader and chooses the next one. The default suits nodes that time out and vote.
 #[derive(Clone, Copy)]
@@ -17,6 +17,8 @@ pub struct FailoverRules {
     pub(crate) counts_votes: bool,
     /// Whether the service looks for expired sessions only periodically.
     pub(crate) expires_on_ticks: bool,
+    /// Whether this candidate keeps a shared election going. Otherwise, it only waits for the result.
+    pub(crate) is_active: fn(Node) -> bool,
     /// What the step means for a failover, beyond the changes of role that every protocol reports.
     pub(crate) signal: fn(&dyn Simulation, &Step) -> Option<Signal>,
     /// How the service came to take this node off its record in the step, unless a signal says so.
@@ -43,6 +45,7 @@ impl FailoverRules {
             commits_alone: false,
             counts_votes: true,
             expires_on_ticks: false,
+            is_active: |_| true,
             signal: |_, _| None,
             dismissal: |_, _, _| None,
             choice: |_, _, _| None,
