@@ -199,7 +199,7 @@ timeout-detection = Timeout der Ausfallerkennung
 timeout-loss = Paketverlust
 timeout-note =
     Ein kürzerer Timeout bemerkt Ausfälle früher, hält aber auch verlorene Pakete dafür. { $has_faults ->
-        [true] Jede Änderung wiederholt deine Fehler.
+        [true] Jede Änderung wiederholt deine Fehler beim jeweiligen Leader.
        *[false] Jede Änderung startet den Lauf neu.
     }
 timeout-skipped =

@@ -167,7 +167,7 @@ failover-awaits-silence = Die letzten Nachrichten von { $leader } sind noch zu d
 
 failover-attempts-failed = { $count } Versuche scheiterten
 failover-failed-to-win = { $node } scheiterte in { $term }
-failover-missed-turn = { $node } verpasste seinen Einsatz
+failover-missed-turn = { $node } wurde bestimmt, übernahm aber nie
 failover-led-briefly = { $node } führte nur kurz
 failover-election-restarted = Die Wahl musste neu beginnen
 failover-blocked = { $time } lang blockiert
@@ -314,7 +314,7 @@ failover-won-term =
        *[none] { $node } gewann { $term }
     }
 failover-kept = { $node } behielt die Führung
-failover-next = { $node } ist als Nächster dran
+failover-next = { $node } wurde bestimmt
 failover-undecided = Noch kein Gewinner
 failover-choice-repaired = { $faults }, bevor ein anderer Knoten übernahm.
 failover-choice-recovered = Er war zurück, bevor ein anderer Knoten übernahm.
@@ -376,6 +376,7 @@ failover-absence =
     { $nodes } ({ $state ->
         [down] ausgefallen
         [paused] pausiert
+        [no_service] { $service } war unerreichbar
         [out_of_sync] nicht synchron
        *[cut_off] abgeschnitten
     })
@@ -433,7 +434,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
 failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
 failover-cost-other-winners = { $nodes } beanspruchten jeweils den Sieg
-failover-cost-late-outage = In den letzten { $time } arbeitete kein Leader.
+failover-cost-late-outage = Nach dem Ende des alten Leaders arbeitete { $time } lang keiner.
 
 ## Where the time went
 

@@ -210,7 +210,7 @@ timeout-detection = Failure detection timeout
 timeout-loss = Packet loss
 timeout-note =
     A shorter timeout detects a crash sooner, but lost packets cause false alarms. { $has_faults ->
-        [true] Each change replays your faults.
+        [true] Each change replays your faults against whichever node then leads.
        *[false] Each change restarts the run.
     }
 timeout-skipped =

@@ -141,7 +141,7 @@ failover-means-lapsed = It counted down { $timeout }, and then waited for its ne
 failover-countdown =
     { $start ->
         [before] The last renewal was seen { $time } before the fault.
-        [after] The last renewal was seen { $time } after the fault.
+        [after] The last renewal didn't reach { $node } until { $time } after the fault.
        *[restart] The countdown began again when { $node } recovered, { $time } after the fault.
     }
 failover-means-vacant =
@@ -167,7 +167,7 @@ failover-awaits-silence = { $leader }'s last messages are still on their way to 
 
 failover-attempts-failed = { $count } attempts failed
 failover-failed-to-win = { $node } failed to win { $term }
-failover-missed-turn = { $node } missed its turn
+failover-missed-turn = { $node } was chosen, but never took over
 failover-led-briefly = { $node } led only briefly
 failover-election-restarted = The election had to start again
 failover-blocked = Blocked for { $time }
@@ -203,7 +203,7 @@ failover-defeat-lost =
 failover-defeat-unavailable =
     { $service ->
         [none] { $node } couldn't finish its election
-        [lock] { $node }'s lease had to expire too
+        [lock] the lease granted to { $node } had to expire too
         [partition] { $node } couldn't take up its appointment{ $in_term }
         [database] { $node }'s key had to expire too
        *[other] { $node }'s session had to expire too
@@ -314,7 +314,7 @@ failover-won-term =
        *[none] { $node } won { $term }
     }
 failover-kept = { $node } kept the leadership
-failover-next = { $node } is next
+failover-next = { $node } was chosen
 failover-undecided = No winner yet
 failover-choice-repaired = { $faults } before another node took over.
 failover-choice-recovered = It was back before another node took over.
@@ -328,7 +328,7 @@ failover-head-higher-id = Its higher ID broke a tie between two ballots
 failover-choice-votes = { $head }, and it won on reaching a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
-failover-choice-server-id = Of the servers that tied for the newest log, it had the highest ID.
+failover-choice-server-id = Among the servers it could reach, it tied for the newest log and had the highest ID.
 failover-choice-highest-id =
     { $higher ->
         [0] It has the highest ID.
@@ -361,7 +361,7 @@ failover-choice-synchronous = It was the synchronous standby.
 failover-choice-only-replica = No other replica competed.
 failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.
 failover-choice-priority = It had as much data as { $rival }, and a higher failover_priority.
-failover-choice-first-of-equals = No node that answered it had more data, and its claim to the leader key was handled first.
+failover-choice-first-of-equals = It tied for the most data among those that answered, and its claim to the leader key was handled first.
 failover-choice-unstated = It declared itself the leader.
 failover-choice-first-to-notice = It was the first to check the lease after its own countdown had ended.
 failover-passed-over =
@@ -376,6 +376,7 @@ failover-absence =
     { $nodes } ({ $state ->
         [down] down
         [paused] paused
+        [no_service] cut off from { $service }
         [out_of_sync] out of sync
        *[cut_off] cut off
     })
@@ -406,7 +407,7 @@ failover-cost-outage =
         [true] No write could commit for { $time }.
        *[false] No leader worked for { $time }.
     }
-failover-cost-no-outage = There was no outage.
+failover-cost-no-outage = There was no outage: a leader kept working throughout.
 failover-cost-overwritten =
     { $count ->
         [1] { $node }'s entry { $first } was overwritten.
@@ -433,7 +434,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
 failover-cost-other-winners = { $nodes } each claimed the win
-failover-cost-late-outage = No leader worked for the last { $time }.
+failover-cost-late-outage = No leader worked for { $time } after the old one stopped.
 
 ## Where the time went
 

@@ -72,12 +72,19 @@ pub(super) fn draw_phases(scene: &TimelineScene<'_>, played: &PlayedFailover, li
     let left = scene.layout.x(played.failover.began.at as f64);
     let right = scene.layout.x(last.until as f64);
     move_labels_aside(scene, left, right, list);
+    list.fill(Color::Sheet, block(scene, left, right - left));
     for &phase in &played.phases {
         draw_phase(scene, &played.failover, phase, list);
     }
     if let Some(label) = lingering_label(scene, &played.failover, right) {
         list.text(label);
     }
+}
+
+fn block(scene: &TimelineScene<'_>, left: f64, width: f64) -> PathBuilder {
+    let mut block = PathBuilder::default();
+    block.rect(left, scene.layout.top(), width, scene.layout.lane_height());
+    block
 }
 
 fn text_width(scene: &TimelineScene<'_>, text: &str) -> f64 {
@@ -107,7 +114,6 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
         .and_then(|win| scene.index.lanes.within(scene.sim.topology().slot(win.node), win.mark.at, win.mark.at).last());
     let (color, opacity) = match phase.kind {
         PhaseKind::Election
-        | PhaseKind::Unanswered(_)
         | PhaseKind::Notification
         | PhaseKind::Finalization
         | PhaseKind::Announcement
@@ -115,13 +121,14 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
             (Color::for_term(winner.and_then(|span| span.term.or(span.tenure)).map(|term| term.number)), 30)
         }
         PhaseKind::FailedAttempt | PhaseKind::Blocked => (Color::Muted, 40),
-        PhaseKind::StillLeading | PhaseKind::Detection | PhaseKind::Poll | PhaseKind::Retry => (Color::Muted, 18),
+        PhaseKind::StillLeading
+        | PhaseKind::Detection
+        | PhaseKind::Poll
+        | PhaseKind::Unanswered(_)
+        | PhaseKind::Retry => (Color::Muted, 18),
     };
-    for (color, opacity, inset) in [(Color::Sheet, 100, 0.0), (color, opacity, (width / 4.0).min(1.0))] {
-        let mut block = PathBuilder::default();
-        block.rect(left + inset, layout.top(), width - 2.0 * inset, layout.lane_height());
-        list.path(color, Paint::Fill, opacity, block);
-    }
+    let inset = (width / 4.0).min(1.0);
+    list.path(color, Paint::Fill, opacity, block(scene, left + inset, width - 2.0 * inset));
     let duration = format_duration(printed_span(phase.from, phase.until));
     let name = phase_name(scene.sim, failover, phase.kind);
     let short_name = t!("failover-phase-short", phase = phase.kind.id());

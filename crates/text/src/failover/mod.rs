@@ -18,6 +18,8 @@ use crate::t;
 use conclave_engine::sim::facts::failovers::{Choice, Failover, Mark};
 use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
 
+const MAX_ROW_WORDS: usize = 45;
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RowKind {
     Cause,
@@ -60,10 +62,11 @@ pub struct Row {
 }
 
 impl Row {
-    /// Shows the first two `sentences` that aren't empty.
+    /// Shows the first two `sentences` that aren't empty, or only one if they are long.
     fn new(kind: RowKind, mark: Option<Mark>, title: String, mut sentences: Vec<String>) -> Row {
         sentences.retain(|sentence| !sentence.is_empty());
-        let more = sentences.split_off(sentences.len().min(2));
+        let length: usize = sentences.iter().take(2).map(|sentence| sentence.split(' ').count()).sum();
+        let more = sentences.split_off(sentences.len().min(if length > MAX_ROW_WORDS { 1 } else { 2 }));
         Row {
             kind,
             mark,
@@ -89,7 +92,7 @@ impl Row {
 /// A failover in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Account {
-    /// Such as "N3 took over after 880 ms". `None` until the failover has ended.
+    /// Such as "N3 took over after 880 ms". [`tell`] leaves it out until the failover has ended.
     pub outcome: Option<String>,
     pub rows: Vec<Row>,
     /// Where the time went. Empty until there is a winner.

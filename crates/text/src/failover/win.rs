@@ -97,11 +97,13 @@ impl Teller<'_> {
             (Absence::Down, "down"),
             (Absence::Paused, "paused"),
             (Absence::CutOff, "cut_off"),
+            (Absence::NoService, "no_service"),
             (Absence::OutOfSync, "out_of_sync"),
         ];
         let describe = |(absence, state)| {
             let nodes: NodeSet = win.absent.iter().filter(|it| it.1 == absence).map(|it| it.0).collect();
-            (!nodes.is_empty()).then(|| t!("failover-absence", nodes = format_node_set(nodes), state))
+            (!nodes.is_empty())
+                .then(|| t!("failover-absence", nodes = format_node_set(nodes), state, service = self.service_name()))
         };
         let groups: Vec<String> = states.into_iter().filter_map(describe).collect();
         if groups.is_empty() { String::new() } else { t!("failover-absent", nodes = format_list(&groups)) }

@@ -17,7 +17,7 @@ pub use violations::describe_violation;
 use crate::failover::{Account, RowKind, tell};
 use crate::formatting::join_sentences;
 use crate::lookup::Words;
-use crate::names::Names;
+use crate::names::{Names, with_names};
 use crate::{store_damage, store_writes};
 use conclave_engine::sim::Simulation;
 use conclave_engine::sim::facts::failovers::{Activity, Failover};
@@ -90,8 +90,11 @@ fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
         };
         Headline::new(severity, status_title(words, sim), details)
     });
-    if let Some(account) = account.as_mut().filter(|_| has_own_title) {
-        account.outcome = None;
+    if let Some(account) = &mut account {
+        // Above the rows, the winner is the news, not an old leader that can do no harm.
+        let winner = failover.and_then(Failover::winner).filter(|_| facts.has_rival_claims());
+        let interim = || Some(with_names(sim, leader_title(words, sim, winner?)));
+        account.outcome = account.outcome.take().or_else(interim).filter(|_| !has_own_title);
     }
     headline.account = account.filter(|_| has_rows);
     headline

@@ -57,6 +57,38 @@ fn a_ring_whose_election_has_died_out_waits_for_a_timeout() {
 }
 
 #[test]
+fn a_node_that_stops_after_it_has_started_an_election_is_still_the_one_that_noticed() {
+    let mut checked = 0;
+    for cluster in &CLUSTERS[..6] {
+        for seed in 1..=6 {
+            let mut player = play(&format!("{cluster}, seed: {seed}"), "at: 5s, pause: leader", 5);
+            step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+            let sim = player.sim();
+            let detection = sim.facts().failovers()[1].detection.unwrap();
+            if sim
+                .messages_in_flight()
+                .any(|it| it.message.from == detection.process && sim.node(it.message.to).is_up())
+            {
+                player.apply_action(Fault::Crash(Target::Process(detection.process)));
+                player.advance(10 * SECOND);
+                assert_eq!(player.sim().facts().failovers()[1].detection, Some(detection), "{cluster}, seed {seed}");
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked >= 24, "{checked}");
+}
+
+#[test]
+fn the_title_above_the_rows_says_two_leaders_only_if_both_can_write() {
+    for (cluster, expected) in [("raft", false), ("paxos", false), ("bully", true)] {
+        let mut player = play(cluster, "at: 5s, isolate: leader", 5);
+        step_until(&mut player, |sim| sim.facts().has_rival_claims());
+        assert_eq!(headline(&words(&player), player.sim()).story_title().starts_with("Two leaders"), expected);
+    }
+}
+
+#[test]
 fn an_obstacle_that_grows_names_the_later_faults_too() {
     let script = "at: 5s, crash: 1; at: 5s, crash: 2; at: 5s, crash: 3; at: 6s, pause: 4";
     assert_tells(&play("raft, first_leader: 1", script, 7), &["paused N4, so the largest connected group has 1 of 5"]);

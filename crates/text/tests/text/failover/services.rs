@@ -24,7 +24,10 @@ fn a_replaced_broker_is_not_called_the_leader() {
 #[test]
 fn a_successor_that_is_down_too_misses_its_turn() {
     let player = play("kafka", "at: 5s, crash: 1; at: 6s, crash: 2", 12);
-    assert_tells(&player, &["crashed leader N1.", "N2 missed its turn. The scenario crashed N2", "N3 was appointed"]);
+    assert_tells(
+        &player,
+        &["crashed leader N1.", "N2 was chosen, but never took over. The scenario crashed N2", "N3 was appointed"],
+    );
 }
 
 #[test]
@@ -81,4 +84,10 @@ fn strict_fencing_gives_its_real_reason() {
 fn the_cuts_to_all_servers_are_told_as_one() {
     let cuts = [1, 2, 3].map(|server| format!("at: 5s, cut: {{from: 2, to: S{server}}}"));
     assert_tells(&play("zookeeper", &cuts.join(";"), 9), &["cut N2 off from ZooKeeper"]);
+}
+
+#[test]
+fn a_rival_that_lost_only_the_service_is_said_to_be_cut_off_from_it() {
+    let player = play("kafka", "at: 3s, cut: {from: 2, to: S1}; at: 5s, crash: leader", 12);
+    assert_tells(&player, &["N2 (cut off from the controller)"]);
 }

@@ -3,7 +3,7 @@
 use super::helpers::{CLUSTERS, assert_tells, play, step_until, words};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::facts::failovers::{Phase, PhaseKind};
-use conclave_engine::sim::{MILLISECOND, SECOND};
+use conclave_engine::sim::{Fault, MILLISECOND, SECOND, Target};
 use conclave_test_support::cluster::n;
 use conclave_text::failover::{RowKind, tell};
 
@@ -150,4 +150,15 @@ fn a_service_that_restarts_is_not_said_to_have_seen_a_renewal() {
         let script = servers.iter().map(restart).fold("at: 15s, crash: leader".to_owned(), |all, one| all + &one);
         assert_tells(&play(cluster, &script, 60), &["The countdown began again"]);
     }
+}
+
+#[test]
+fn a_claim_in_flight_is_not_a_wait_to_retry() {
+    let mut player = play("lease", "at: 5s, crash: leader", 5);
+    step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+    let claimant = player.sim().facts().failovers()[1].detection.unwrap().process;
+    player.apply_action(Fault::Crash(Target::Process(claimant)));
+    player.advance(15 * SECOND);
+    assert_tells(&player, &["was chosen, but never took over", &format!("the lease granted to {claimant}")]);
+    assert!(!phase_ids(&player).contains(&"retry"));
 }

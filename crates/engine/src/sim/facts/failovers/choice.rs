@@ -21,6 +21,8 @@ pub enum Absence {
     Down,
     Paused,
     CutOff,
+    /// It can't reach the service, but may reach the other nodes.
+    NoService,
     /// It runs, but had left the in-sync replicas.
     OutOfSync,
 }
@@ -56,7 +58,9 @@ impl Win {
         let absence = |other| match sim.node(other).status() {
             Status::Down => Some(Absence::Down),
             Status::Paused => Some(Absence::Paused),
-            Status::Up if is_cut_off(other) => Some(Absence::CutOff),
+            Status::Up if is_cut_off(other) => {
+                Some(if sim.has_service() { Absence::NoService } else { Absence::CutOff })
+            }
             Status::Up => matches!(choice, Choice::Appointed(..)).then_some(Absence::OutOfSync),
         };
         // At time 0, the later nodes have yet to start.

@@ -84,9 +84,10 @@ impl Facts<'_> {
         times.extend(spans.iter().flat_map(|span| [span.from, span.until]).map(|time| time.clamp(from, until)));
         sort_by_key(&mut times, |&time| time);
         times.dedup();
-        let kind_at = |time| {
-            spans.iter().find(|span| (span.from..span.until).contains(&time)).map_or(PhaseKind::Retry, |span| span.kind)
-        };
+        // A service moves on to the next node without waiting for another timeout.
+        let gap = if self.sim.has_service() { PhaseKind::Election } else { PhaseKind::Retry };
+        let kind_at =
+            |time| spans.iter().find(|span| (span.from..span.until).contains(&time)).map_or(gap, |span| span.kind);
         let mut phases: Vec<Phase> =
             times.windows(2).map(|pair| Phase { kind: kind_at(pair[0]), from: pair[0], until: pair[1] }).collect();
         join_equal(&mut phases);
@@ -94,7 +95,8 @@ impl Facts<'_> {
         for index in 1..phases.len() {
             let wait = phases[index];
             let before = &mut phases[index - 1];
-            let is_brief = 4 * (before.until - before.from) < wait.until - wait.from;
+            let is_brief = before.until - before.from
+                < ((wait.until - wait.from) / 4).min(3 * self.sim.network().config.latency.1);
             if is_brief && matches!((before.kind, wait.kind), (PhaseKind::Election, PhaseKind::Unanswered(_))) {
                 before.kind = wait.kind;
             }

@@ -41,6 +41,7 @@ pub(in crate::sim) struct FailoverTracker {
 }
 
 /// What the current step contributes.
+#[derive(Clone, Copy)]
 struct News {
     detection: Option<Detection>,
     winner: Option<ProcessId>,
@@ -104,6 +105,18 @@ impl FailoverTracker {
         let mut news = self.read_step(sim, step, is_outage);
         self.end_if_established(sim, step, &news);
         news.is_outage &= !self.has_silent_followers;
+        self.begin_or_advance(sim, step, candidacies, news);
+        // Votes that were already on their way can elect a node that has lost its quorum, so the outage goes on.
+        if news.is_outage && news.winner.is_some() && !self.is_open() {
+            self.begin_or_advance(sim, step, candidacies, News { winner: None, detection: None, ..news });
+        }
+        let may_damage = step.lost_writes != 0 || step.has_failover_note() || harmful_write(sim.kernel()).is_some();
+        if let Some(failover) = self.list.last_mut().filter(|_| may_damage) {
+            Arc::make_mut(failover).damage.record(sim, step);
+        }
+    }
+
+    fn begin_or_advance(&mut self, sim: &dyn Simulation, step: &Step, candidacies: &Candidacies, mut news: News) {
         if !self.is_open() {
             self.begin_if_lost(sim, step, &news);
             news.begins = true;
@@ -112,10 +125,6 @@ impl FailoverTracker {
             self.advance(Arc::make_mut(&mut failover), sim, step, candidacies, &news);
             self.list.push(failover);
             self.end_if_established(sim, step, &News { winner: None, ..news });
-        }
-        let may_damage = step.lost_writes != 0 || step.has_failover_note() || harmful_write(sim.kernel()).is_some();
-        if let Some(failover) = self.list.last_mut().filter(|_| may_damage) {
-            Arc::make_mut(failover).damage.record(sim, step);
         }
     }
 

@@ -4,8 +4,10 @@ use super::{FailoverTracker, News, has_no_ranking};
 use crate::sim::facts::failovers::injected_faults::Faults;
 use crate::sim::facts::failovers::obstacle::{can_compete, takes_part};
 use crate::sim::facts::failovers::{Cause, Choice, Detection, Failover, Head, Mark, Means, Problem, Win};
+use crate::sim::facts::step::has_purpose;
 use crate::sim::facts::{Candidacies, Step, StepDownCause};
-use crate::sim::{Node, NodeSet, ProcessId, Role, Simulation};
+use crate::sim::network::message::Purpose;
+use crate::sim::{Flight, Node, NodeSet, ProcessId, Role, Simulation};
 use std::sync::Arc;
 
 impl FailoverTracker {
@@ -169,10 +171,13 @@ impl FailoverTracker {
     }
 }
 
-/// Whether the last messages of a stopped leader have won every node back, so that its failure is unnoticed again.
+/// Whether every running node follows a stopped leader and no election is left, so that its failure is unnoticed again.
 fn is_reassured(sim: &dyn Simulation, failover: &Failover) -> bool {
     let follows = |node: Node| node.role() == Role::Follower && node.known_leader() == failover.previous;
+    let starts_election =
+        |it: &Flight| sim.node(it.message.to).is_up() && has_purpose(sim, it.message.kind, Purpose::Candidacy);
     has_no_ranking(sim)
         && failover.previous.is_some_and(|leader| !sim.node(leader).is_up())
         && sim.nodes().all(|node| !node.is_up() || follows(node))
+        && !sim.messages_in_flight().any(starts_election)
 }
