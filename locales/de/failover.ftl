@@ -139,11 +139,11 @@ failover-means-old-session =
     }
 failover-means-lapsed = Er zählte { $timeout } herunter und wartete dann auf seine nächste Abfrage.
 failover-countdown =
-    { $start ->
-        [before] Die letzte Erneuerung kam { $time } vor dem Fehler an.
-        [after] Die letzte Erneuerung kam erst { $time } nach dem Fehler an.
-       *[restart] Die Frist begann neu, als { $node } wieder lief, { $time } nach dem Fehler.
+    { $is_earlier ->
+        [true] Die letzte Erneuerung kam { $time } vor dem Fehler an.
+       *[false] Erst { $time } nach dem Fehler sah { $node } die letzte Erneuerung.
     }
+failover-countdown-restarted = die Frist hatte nach { $time } neu begonnen
 failover-means-vacant =
     { $service ->
         [queue] Der Znode von { $leader } wurde gelöscht, also musste keine Session ablaufen.
@@ -158,6 +158,7 @@ failover-awaits-expiry =
     { $service ->
         [lock] Erst muss die Lease von { $leader } ({ $timeout }) enden.
         [database] Erst muss der Leader-Key von { $leader } ({ $timeout }) frei werden.
+        [queue] Erst muss die Session von { $leader } enden: { $timeout }, aufgerundet auf die nächste Prüfung.
        *[other] Erst muss die Session von { $leader } ({ $timeout }) enden.
     }
 failover-awaits-lapse = Jeder Standby zählt { $timeout } ab der letzten Erneuerung, die er gesehen hat.
@@ -407,7 +408,7 @@ failover-cost-outage =
         [true] { $time } lang war kein Commit möglich.
        *[false] { $time } lang arbeitete kein Leader.
     }
-failover-cost-no-outage = Es gab keinen Ausfall.
+failover-cost-no-outage = Der Cluster war nie ohne Leader.
 failover-cost-overwritten =
     { $count ->
         [1] Eintrag { $first } von { $node } wurde überschrieben.

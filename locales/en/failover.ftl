@@ -139,11 +139,11 @@ failover-means-old-session =
     }
 failover-means-lapsed = It counted down { $timeout }, and then waited for its next check of the lease.
 failover-countdown =
-    { $start ->
-        [before] The last renewal was seen { $time } before the fault.
-        [after] The last renewal didn't reach { $node } until { $time } after the fault.
-       *[restart] The countdown began again when { $node } recovered, { $time } after the fault.
+    { $is_earlier ->
+        [true] The last renewal was seen { $time } before the fault.
+       *[false] The last renewal didn't reach { $node } until { $time } after the fault.
     }
+failover-countdown-restarted = the countdown had started over { $time } into the failover
 failover-means-vacant =
     { $service ->
         [queue] { $leader }'s znode was deleted, so no session had to expire.
@@ -158,6 +158,7 @@ failover-awaits-expiry =
     { $service ->
         [lock] { $leader }'s { $timeout } lease has to end first.
         [database] { $leader }'s { $timeout } leader key has to expire or be released first.
+        [queue] { $leader }'s session has to end first: { $timeout }, rounded up to the next periodic check.
        *[other] { $leader }'s { $timeout } session has to end first.
     }
 failover-awaits-lapse = Each standby counts down { $timeout } from when it last saw the lease renewed.
@@ -324,7 +325,7 @@ failover-head-ordered = It was told to ask
 failover-head-faster = It reached the voters first
 failover-head-higher = It had the higher { $term_word }
 failover-head-only = Only it could reach enough voters
-failover-head-higher-id = Its higher ID broke a tie between two ballots
+failover-head-higher-id = Its higher ID gave it the higher ballot in that round
 failover-choice-votes = { $head }, and it won on reaching a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
@@ -407,7 +408,7 @@ failover-cost-outage =
         [true] No write could commit for { $time }.
        *[false] No leader worked for { $time }.
     }
-failover-cost-no-outage = There was no outage: a leader kept working throughout.
+failover-cost-no-outage = The cluster was never without a leader.
 failover-cost-overwritten =
     { $count ->
         [1] { $node }'s entry { $first } was overwritten.

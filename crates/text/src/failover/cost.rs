@@ -99,7 +99,8 @@ impl Teller<'_> {
         } else if cost.outage > 0 {
             Some(t!("failover-cost-outage", time, has_quorums = self.sim.has_node_quorums()))
         } else {
-            cost.could_not_commit.then(|| t!("failover-cost-outage", time = self.time_until(ended), has_quorums = true))
+            let time = printed_span(ended.at - cost.without_replicas, ended.at);
+            (time > 0).then(|| t!("failover-cost-outage", time = format_duration(time), has_quorums = true))
         }
     }
 

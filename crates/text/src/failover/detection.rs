@@ -32,12 +32,12 @@ impl Teller<'_> {
         let Failover { countdown, began, .. } = self.failover;
         let from = countdown.from.filter(|_| detection.means.timeout().is_some() && detection.mark.at > began.at)?;
         let gap = Some(printed_span(from.min(began.at), from.max(began.at))).filter(|&gap| gap > 0)?;
-        let start = match from < began.at {
-            true => "before",
-            false if countdown.has_restarted => "restart",
-            false => "after",
-        };
-        Some(t!("failover-countdown", start, node = self.name(detection.process), time = format_duration(gap)))
+        let time = format_duration(gap);
+        Some(if countdown.has_restarted && from > began.at {
+            self.because_of(&countdown.faults, &t!("failover-countdown-restarted", time))
+        } else {
+            t!("failover-countdown", is_earlier = from < began.at, node = self.name(detection.process), time)
+        })
     }
 
     fn describe_means(&self, detection: Detection) -> String {

@@ -134,7 +134,7 @@ fn the_last_renewal_and_the_timeout_add_up_to_the_wait() {
     for cluster in ["lease", "zookeeper", "kafka", PATRONI] {
         for at in (15_000..15_600).step_by(67) {
             let player = play(cluster, &format!("at: {at}ms, crash: leader"), 50);
-            let countdown = player.sim().facts().latest_failover().unwrap().countdown;
+            let countdown = &player.sim().facts().latest_failover().unwrap().countdown;
             let expiry = countdown.from.unwrap() + player.sim().failover_rules().timeout;
             assert!(expiry.abs_diff(phase(&player, PhaseKind::Detection).until) < MILLISECOND, "{cluster} at {at}");
             assert!(!countdown.has_restarted, "{cluster} at {at}");
@@ -148,7 +148,10 @@ fn a_service_that_restarts_is_not_said_to_have_seen_a_renewal() {
     let restart = |server| format!("; at: 15200ms, crash: {server}; at: 17s, restart: {server}");
     for (cluster, servers) in [("kafka", &["s1"][..]), (PATRONI, &["s1"]), ("zookeeper", &["s1", "s2", "s3"])] {
         let script = servers.iter().map(restart).fold("at: 15s, crash: leader".to_owned(), |all, one| all + &one);
-        assert_tells(&play(cluster, &script, 60), &["The countdown began again"]);
+        assert_tells(
+            &play(cluster, &script, 60),
+            &["noticed", "The scenario crashed", "the countdown had started over"],
+        );
     }
 }
 

@@ -3,8 +3,8 @@
 use super::{Failover, Problem, Win};
 use crate::sim::facts::{Facts, Step, StepDown, StepDownCause};
 use crate::sim::{
-    CoordinationState, Kernel, LedgerEntry, Micros, Note, ProcessId, Promotion, Simulation, Tenure, WriteOutcome,
-    WriteStats,
+    CoordinationState, Kernel, LedgerEntry, Micros, NodeSet, Note, ProcessId, Promotion, Simulation, Tenure,
+    WriteOutcome, WriteStats,
 };
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -21,8 +21,8 @@ pub struct Cost {
     /// The latest corrupting write, and the latest stale write that was fenced.
     pub corruption: Option<LedgerEntry>,
     pub rejection: Option<LedgerEntry>,
-    /// Whether the old leader kept working, so that there was no outage, but lacked the replicas to commit.
-    pub could_not_commit: bool,
+    /// For how long the old leader lacked the replicas to commit. This is no outage as long as it acts as leader.
+    pub without_replicas: Micros,
     /// For how long there had been several leaders, if this failover decided between them.
     pub ended_overlap: Option<Micros>,
     /// The tenure of an old leader that outlasted the win. It counts as ended once that node prevails again.
@@ -56,8 +56,11 @@ pub(super) struct Damage {
     rejection: Option<LedgerEntry>,
     /// The store's totals when the failover began.
     store: WriteStats,
-    /// Whether the old leader was cut off from an in-sync replica whose acknowledgment it needed.
-    lacks_replicas: bool,
+    /// The in-sync replicas that must acknowledge the old leader's writes. It can't drop any without the controller.
+    replicas: NodeSet,
+    /// Since when one of them has been missing, and for how long one was missing before that.
+    lacks_replica_since: Option<Micros>,
+    without_replicas: Micros,
 }
 
 /// The write that has corrupted the store in the current step, or that was fenced because it was stale.
@@ -73,21 +76,30 @@ pub(in crate::sim) fn harmful_write(kernel: &Kernel) -> Option<&LedgerEntry> {
 }
 
 impl Damage {
-    pub fn new(sim: &dyn Simulation, leader: Option<ProcessId>) -> Damage {
-        let lacks_replicas = match (leader, sim.service_record()) {
-            (Some(leader), Some(CoordinationState::Partition { in_sync, .. })) => {
-                !sim.failover_rules().commits_alone
-                    && in_sync.iter().any(|&replica| !sim.node(leader).connected_nodes().contains(replica))
-            }
-            _ => false,
+    pub fn new(sim: &dyn Simulation) -> Damage {
+        let replicas = match sim.service_record().filter(|_| !sim.failover_rules().commits_alone) {
+            Some(CoordinationState::Partition { in_sync, .. }) => in_sync.into_iter().collect(),
+            _ => NodeSet::default(),
         };
         Damage {
-            lacks_replicas,
+            replicas,
+            lacks_replica_since: None,
+            without_replicas: 0,
             corruption: None,
             rejection: None,
             lost_writes: 0,
             overwritten: None,
             store: sim.store().stats,
+        }
+    }
+
+    pub fn check_replicas(&mut self, sim: &dyn Simulation, leader: ProcessId) {
+        let fetches =
+            |node| sim.node(node).known_leader() == Some(leader) && sim.node(leader).connected_nodes().contains(node);
+        if !self.replicas.nodes().all(fetches) {
+            self.lacks_replica_since.get_or_insert(sim.now());
+        } else if let Some(since) = self.lacks_replica_since.take() {
+            self.without_replicas += sim.now() - since;
         }
     }
 
@@ -125,6 +137,7 @@ impl Facts<'_> {
     /// What a failover has cost so far.
     pub fn cost(self, failover: &Failover) -> Cost {
         let period = failover.period();
+        let end = period.until.unwrap_or(self.sim.now());
         let next = self.failovers().get(self.failovers().partition_point(|other| other.began <= failover.began));
         let store = next.map_or(self.sim.store().stats, |next| next.damage.store);
         let earlier = &self.tenures()[..self.tenures().partition_point(|tenure| tenure.from <= period.from)];
@@ -155,9 +168,10 @@ impl Facts<'_> {
         Cost {
             corruption: failover.damage.corruption,
             rejection: failover.damage.rejection,
-            could_not_commit: successor.is_some() && failover.damage.lacks_replicas,
+            without_replicas: failover.damage.without_replicas
+                + failover.damage.lacks_replica_since.map_or(0, |since| end - since),
             ended_overlap: overlap.map(|overlap| overlap.length(self.sim.now())),
-            outage: self.outage_periods().total_between(period.from, period.until.unwrap_or(self.sim.now())),
+            outage: self.outage_periods().total_between(period.from, end),
             lost_writes: failover.damage.lost_writes,
             promotion,
             overwritten: failover.damage.overwritten,

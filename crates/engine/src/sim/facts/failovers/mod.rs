@@ -96,7 +96,7 @@ impl Failover {
             win: None,
             other_winners: Vec::new(),
             ended: None,
-            damage: cost::Damage::new(sim, previous),
+            damage: cost::Damage::new(sim),
         }
     }
 

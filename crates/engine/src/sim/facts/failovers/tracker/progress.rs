@@ -21,7 +21,10 @@ impl FailoverTracker {
         news: &News,
     ) {
         let rules = sim.failover_rules();
-        failover.update_countdown(sim, step, news.detection);
+        failover.update_countdown(sim, &self.log, step, news.detection);
+        if let Some(leader) = failover.previous {
+            failover.damage.check_replicas(sim, leader);
+        }
         let is_eventful = sim.kernel().changes.role_states || !step.is_routine(sim);
         if !is_eventful && !news.begins {
             return;
