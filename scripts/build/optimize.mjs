@@ -38,6 +38,16 @@ export function optimize(bytes, edit) {
 }
 
 /**
+ * Rebuilds each function's control flow. This doubles the time to optimize, so only the first load is worth it.
+ *
+ * @param {binaryen.Module} module
+ */
+export function restructure(module) {
+  module.runPasses(["flatten", "rereloop"]);
+  module.optimize();
+}
+
+/**
  * @param {binaryen.Module} module
  * @param {(space: string, name: string) => string} rename Returns the new name of a function import.
  */

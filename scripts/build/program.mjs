@@ -7,7 +7,7 @@ import { unloadedCatalogs } from "./chunk-catalogs.mjs";
 import { chunk } from "./chunk-table.mjs";
 import { PROGRAM_PLACEHOLDER } from "./digest.mjs";
 import { runTool } from "./module-tool.mjs";
-import { optimize, removeExports, renameImports } from "./optimize.mjs";
+import { optimize, removeExports, renameImports, restructure } from "./optimize.mjs";
 import { EMBED_PACKS, fileOf } from "./packs.mjs";
 
 /** @import { Files } from "./digest.mjs" */
@@ -37,6 +37,7 @@ export async function splitProgram(compiled) {
   const main = optimize(readFileSync(join(WORK, "main_bg.wasm")), (module) => {
     renameImports(module, (_, name) => shortNames[`$${name}`] ?? name);
     removeExports(module, (name) => STREAM_EXPORT.test(name));
+    restructure(module);
   });
 
   const modules = pieces.map(({ users, path }) => ({ users, module: readFileSync(path) }));
