@@ -61,18 +61,12 @@ failover-packet-loss = Das Netzwerk verlor Pakete
 failover-false-alarm = Der Timeout war zu kurz
 failover-lost-place = { $leader } verlor die Führung
 failover-problem-startup = Er hatte noch keinen Leader.
-failover-problem-crashed =
+failover-problem-stopped =
     { $service ->
         [lock] { $leader } erneuerte seine Lease nicht mehr.
         [database] { $leader } erneuerte den Leader-Key nicht mehr.
        *[other] Die Heartbeats von { $leader } blieben aus.
     }
-failover-problem-paused =
-    { $service ->
-        [lock] { $leader } erneuerte seine Lease nicht mehr
-        [database] { $leader } erneuerte den Leader-Key nicht mehr
-       *[other] Die Heartbeats von { $leader } blieben aus
-    }, wie nach einem Absturz.
 failover-problem-frozen = Der Agent konnte weder die Führung erneuern noch die Arbeit des Knotens stoppen.
 failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Stimmberechtigten, zu wenige für einen Commit.
 failover-problem-cut-off = Die Heartbeats von { $leader } erreichten { $nodes } nicht mehr.
@@ -168,7 +162,7 @@ failover-awaits-silence = Die letzten Nachrichten von { $leader } sind noch zu d
 
 failover-attempts-failed = { $count } Versuche scheiterten
 failover-failed-to-win = { $node } scheiterte in { $term }
-failover-missed-turn = { $node } wurde bestimmt, übernahm aber nie
+failover-never-took-over = { $node } wurde bestimmt, übernahm aber nie
 failover-led-briefly = { $node } führte nur kurz
 failover-election-restarted = Die Wahl musste neu beginnen
 failover-blocked = { $time } lang blockiert
@@ -177,7 +171,7 @@ failover-blocked-until =
         [true] du { $did } hast
        *[false] das Szenario { $did } hat
     }
-failover-stalled = Kein Knoten kann übernehmen
+failover-stalled = Vorerst kann kein Knoten übernehmen
 # $clause is a defeat or an obstacle. Without faults, it is a sentence of its own.
 failover-result-of = { $faults }, und { $clause }.
 failover-lost-messages =
@@ -226,7 +220,6 @@ failover-defeat-no-quorum =
         [one] erreichte
        *[other] erreichten je
     } nur { $reached } der { $needed } nötigen Stimmberechtigten
-failover-defeat-absent = wer für { $node } gestimmt hatte, wartete vergeblich auf ihn
 failover-defeat-overtaken = { $node } wurde von { $rival } überholt ({ $term_word } zu niedrig)
 failover-obstacle-none-running =
     kein Knoten { $past ->
@@ -315,12 +308,12 @@ failover-won-term =
        *[none] { $node } gewann { $term }
     }
 failover-kept = { $node } behielt die Führung
-failover-next = { $node } wurde bestimmt
+failover-chosen = { $node } wurde bestimmt
 failover-undecided = Noch kein Gewinner
 failover-choice-repaired = { $faults }, bevor ein anderer Knoten übernahm.
 failover-choice-recovered = Er war zurück, bevor ein anderer Knoten übernahm.
 failover-head-first = Er fragte zuerst
-failover-head-next = Sein Timer lief als nächster ab
+failover-head-next = Er fragte in der entscheidenden Runde zuerst
 failover-head-ordered = Er fragte auf Anweisung
 failover-head-faster = Er erreichte die Wähler zuerst
 failover-head-higher = Er lag höher ({ $term_word })
@@ -372,7 +365,11 @@ failover-passed-over =
        *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
     }
 failover-absent-divided = kein anderer Knoten hätte gewinnen können
-failover-absent = Nicht gegen ihn angetreten: { $nodes }.
+failover-absent =
+    { $service ->
+        [partition] Nicht mehr auf dieser Liste: { $nodes }.
+       *[other] Nicht gegen ihn angetreten: { $nodes }.
+    }
 failover-absence =
     { $nodes } ({ $state ->
         [down] ausgefallen
@@ -389,7 +386,7 @@ failover-progress-turn =
 failover-progress-synchronizing = { $node } ist gewählt und muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
 failover-progress-service =
     { $service ->
-        [queue] Der erste verbundene Client in der Warteschlange wird führen.
+        [queue] Der erste Client in der Warteschlange führt, sobald er verbunden ist.
         [partition] Der Controller sucht ein In-Sync-Replikat.
         [database] Die Replikate vergleichen ihre Daten, und das beste holt den Leader-Key.
        *[lock] Die erste Anfrage nach einer freien Lease bekommt sie.
@@ -453,9 +450,11 @@ failover-phase-short =
 failover-phase =
     { $phase ->
         [still_leading] Alter Leader noch aktiv
+        [led] Ein Leader war aktiv
         [expiry] Warten auf Ablauf
         [timeout] Warten auf Timeout
         [startup] Start
+        [service] Warten auf den Dienst
         [tick] Periodische Prüfung
         [poll] Bis zur nächsten Abfrage
         [blocked] Blockiert

@@ -61,18 +61,12 @@ failover-packet-loss = The network lost packets
 failover-false-alarm = The timeout was too short
 failover-lost-place = { $leader } lost the leadership
 failover-problem-startup = It had no leader yet.
-failover-problem-crashed =
+failover-problem-stopped =
     { $service ->
         [lock] { $leader } stopped renewing its lease.
         [database] { $leader } stopped renewing the leader key.
        *[other] { $leader }'s heartbeats stopped.
     }
-failover-problem-paused =
-    { $service ->
-        [lock] { $leader } stopped renewing its lease
-        [database] { $leader } stopped renewing the leader key
-       *[other] { $leader }'s heartbeats stopped
-    }, as if it had crashed.
 failover-problem-frozen = The agent could neither renew the leadership nor stop the node's work.
 failover-problem-no-quorum = { $leader } was left with { $reached } of { $total } voters, too few to commit.
 failover-problem-cut-off = { $leader }'s heartbeats no longer reached { $nodes }.
@@ -168,7 +162,7 @@ failover-awaits-silence = { $leader }'s last messages are still on their way to 
 
 failover-attempts-failed = { $count } attempts failed
 failover-failed-to-win = { $node } failed to win { $term }
-failover-missed-turn = { $node } was chosen, but never took over
+failover-never-took-over = { $node } was chosen, but never took over
 failover-led-briefly = { $node } led only briefly
 failover-election-restarted = The election had to start again
 failover-blocked = Blocked for { $time }
@@ -177,7 +171,7 @@ failover-blocked-until =
         [true] you
        *[false] the scenario
     } { $did }
-failover-stalled = No node can take over
+failover-stalled = No node can take over for now
 # $clause is a defeat or an obstacle. Without faults, it is a sentence of its own.
 failover-result-of = { $faults }, so { $clause }.
 failover-lost-messages =
@@ -226,7 +220,6 @@ failover-defeat-no-quorum =
         [one] reach
        *[other] each reach
     } only { $reached } of the { $needed } voters needed
-failover-defeat-absent = the servers that had voted for { $node } waited to join it until they gave up
 failover-defeat-overtaken = { $rival }'s higher { $term_word } overtook { $node }'s
 failover-obstacle-none-running =
     no node { $past ->
@@ -266,8 +259,8 @@ failover-obstacle-favorite =
     } reach a quorum
 failover-obstacle-absent =
     { $past ->
-        [true] the nodes that had settled on { $node } had to wait for it or time out
-       *[false] the nodes that settled on { $node } must wait for it until they time out
+        [true] the nodes that expected { $node } to lead were left waiting
+       *[false] the nodes that expect { $node } to lead will wait until they time out
     }
 failover-obstacle-lock-delay = the service grants no lease during the lock delay of { $delay }
 failover-obstacle-failsafe = failsafe_mode keeps { $node } running while every member answers it
@@ -315,12 +308,12 @@ failover-won-term =
        *[none] { $node } won { $term }
     }
 failover-kept = { $node } kept the leadership
-failover-next = { $node } was chosen
+failover-chosen = { $node } was chosen
 failover-undecided = No winner yet
 failover-choice-repaired = { $faults } before another node took over.
 failover-choice-recovered = It was back before another node took over.
 failover-head-first = It asked first
-failover-head-next = Its timer ran out next
+failover-head-next = It asked first in the deciding round
 failover-head-ordered = It was told to ask
 failover-head-faster = It reached the voters first
 failover-head-higher = It had the higher { $term_word }
@@ -372,7 +365,11 @@ failover-passed-over =
        *[unreachable] { $node } had more data but didn't answer.
     }
 failover-absent-divided = no other node could have won
-failover-absent = It didn't have to compete with { $nodes }.
+failover-absent =
+    { $service ->
+        [partition] { $nodes } had dropped off that list.
+       *[other] { $nodes } couldn't compete.
+    }
 failover-absence =
     { $nodes } ({ $state ->
         [down] down
@@ -389,7 +386,7 @@ failover-progress-turn =
 failover-progress-synchronizing = { $node } won the vote, and must bring a quorum up to date before it may lead.
 failover-progress-service =
     { $service ->
-        [queue] The first connected client in the queue will lead.
+        [queue] The first client in the queue will lead once it is connected.
         [partition] The controller is looking for an in-sync replica.
         [database] The replicas compare their data, and the best one claims the leader key.
        *[lock] The first claim to reach the service will get the lease.
@@ -453,9 +450,11 @@ failover-phase-short =
 failover-phase =
     { $phase ->
         [still_leading] Old leader still active
+        [led] A leader was active
         [expiry] Waiting for expiry
         [timeout] Waiting for a timeout
         [startup] Starting up
+        [service] Waiting for the service
         [tick] Periodic expiry check
         [poll] Until its next check
         [blocked] Blocked

@@ -124,6 +124,7 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
         PhaseKind::StillLeading
         | PhaseKind::Detection
         | PhaseKind::Poll
+        | PhaseKind::Service
         | PhaseKind::Unanswered(_)
         | PhaseKind::Retry => (Color::Muted, 18),
     };

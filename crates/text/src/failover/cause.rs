@@ -38,8 +38,7 @@ impl Teller<'_> {
         let service = self.service;
         match self.failover.cause.problem {
             Problem::Startup => t!("failover-problem-startup").into(),
-            Problem::Crashed => t!("failover-problem-crashed", service, leader),
-            Problem::Paused => t!("failover-problem-paused", service, leader),
+            Problem::Crashed | Problem::Paused => t!("failover-problem-stopped", service, leader),
             Problem::Frozen => t!("failover-problem-frozen").into(),
             Problem::NoQuorum { reached, total } => t!("failover-problem-no-quorum", leader, reached, total),
             Problem::CutOff(nodes) => t!("failover-problem-cut-off", leader, nodes = format_node_set(nodes)),

@@ -6,7 +6,7 @@ use crate::region_loss::describe_write_latency;
 use crate::step_down::describe_cause;
 use crate::store_damage::{describe_damage, describe_rejection};
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Cost, PhaseKind};
+use conclave_engine::sim::facts::failovers::{Cost, Faults, PhaseKind};
 
 impl Teller<'_> {
     pub(super) fn cost(&self) -> Option<Row> {
@@ -34,11 +34,13 @@ impl Teller<'_> {
         if facts.is_empty() {
             facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
         }
-        if let Some(other) = self.failover.other_winners.first() {
+        if !self.failover.other_winners.is_empty() {
+            let mut faults = Faults::default();
+            self.failover.other_winners.iter().for_each(|other| faults.merge(&other.faults));
             let nodes = format_node_set(
                 self.failover.other_winners.iter().map(|other| other.node).chain(self.failover.winner()).collect(),
             );
-            facts.insert(after_title, self.because_of(&other.faults, &t!("failover-cost-other-winners", nodes)));
+            facts.insert(after_title, self.because_of(&faults, &t!("failover-cost-other-winners", nodes)));
         }
         facts.extend(cost.overwritten.map(|entries| match entries.first {
             Some(first) => t!(

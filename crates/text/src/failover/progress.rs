@@ -20,7 +20,7 @@ impl Teller<'_> {
             Activity::Turn(node) => {
                 let is_available = self.sim.node(node).is_up() && self.sim.node(node).reaches_service();
                 let text = t!("failover-progress-turn", node, is_available);
-                let row = Row::new(RowKind::Win, None, t!("failover-next", node), vec![text]);
+                let row = Row::new(RowKind::Win, None, t!("failover-chosen", node), vec![text]);
                 return Some(Row { is_routine: is_available, ..row });
             }
             Activity::Vacancy => t!("failover-progress-service", service = self.service),

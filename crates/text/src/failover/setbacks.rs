@@ -46,7 +46,7 @@ impl Teller<'_> {
         match (defeat, attempt.term) {
             (Defeat::SplitVote(_), _) => t!("headline-split-vote", in_term = self.words.in_term(attempt.term)),
             (Defeat::Unseated, _) => t!("failover-led-briefly", node = attempt.node),
-            _ if self.sim.has_service() => t!("failover-missed-turn", node = attempt.node),
+            _ if self.sim.has_service() => t!("failover-never-took-over", node = attempt.node),
             (_, Some(term)) => t!("failover-failed-to-win", node = attempt.node, term = self.words.term(term)),
             (_, None) => t!("failover-election-restarted").into(),
         }
@@ -108,7 +108,6 @@ impl Teller<'_> {
             Defeat::NoQuorum(reached) => {
                 t!("failover-defeat-no-quorum", nodes = format_node_set(losers), count = losers.len(), reached, needed)
             }
-            Defeat::ChosenInAbsence => t!("failover-defeat-absent", node),
             Defeat::OldSession => return t!("failover-defeat-old-session", node),
             Defeat::StaleLog { voters, by_term } => {
                 t!("failover-defeat-stale-log", node, voters = format_node_set(voters), by_term)

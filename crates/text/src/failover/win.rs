@@ -106,6 +106,10 @@ impl Teller<'_> {
                 .then(|| t!("failover-absence", nodes = format_node_set(nodes), state, service = self.service_name()))
         };
         let groups: Vec<String> = states.into_iter().filter_map(describe).collect();
-        if groups.is_empty() { String::new() } else { t!("failover-absent", nodes = format_list(&groups)) }
+        if groups.is_empty() {
+            String::new()
+        } else {
+            t!("failover-absent", nodes = format_list(&groups), service = self.service)
+        }
     }
 }

@@ -1,12 +1,12 @@
 //! How Bully and its variants choose a coordinator, for the account of a failover.
 
 use super::settings::BullySettings;
-use crate::sim::facts::failovers::{Choice, FailoverRules, Obstacle, PhaseKind, Signal};
+use crate::sim::facts::failovers::{Choice, FailoverRules, Obstacle, PhaseKind, Signal, highest_id};
 use crate::sim::{ProcessId, Role, Simulation, Value, field_by_id};
 
 pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
     let mut rules = FailoverRules {
-        signal: |sim, step| step.is_timer(sim, "coordinator").then_some(Signal::Restarted(None)),
+        signal: |sim, step| step.is_timer(sim, "coordinator").then_some(Signal::Restarted),
         wait: |sim, step, _, silent| {
             step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
         },
@@ -25,8 +25,7 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
 /// After an OK, a candidate waits for that node's Coordinator message. The lower candidates defer to it in turn.
 fn absent_winner(sim: &dyn Simulation) -> Option<Obstacle> {
     let candidates = sim.nodes_where(|node| node.is_up() && node.role() == Role::Candidate);
-    let highest =
-        candidates.nodes().reduce(|best, node| if sim.labels().ids.is_higher(node, best) { node } else { best })?;
+    let highest = highest_id(sim, candidates)?;
     let winner = *sim.inspect(highest).waits_for.first()?;
     let reached = sim.node(highest).connected_nodes();
     (!reached.contains(winner) && (candidates - reached).is_empty())

@@ -2,14 +2,14 @@
 
 use super::process::RingTimer;
 use super::settings::{Direction, RingSettings};
-use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal};
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal, highest_id};
 use crate::sim::protocol::Timer;
 use crate::sim::{ProcessId, Role, Simulation};
 
 pub(super) fn rules(settings: &RingSettings) -> FailoverRules {
     FailoverRules {
         is_active: |node| node.timer_due_at(RingTimer::Ack.number()).is_some(),
-        signal: |sim, step| step.is_timer(sim, "election").then_some(Signal::Restarted(None)),
+        signal: |sim, step| step.is_timer(sim, "election").then_some(Signal::Restarted),
         wait: |sim, step, _, silent| {
             step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
         },
@@ -29,8 +29,7 @@ fn obstacle(sim: &dyn Simulation, failover: &Failover, stride: usize) -> Option<
     let topology = sim.topology();
     let count = usize::from(topology.nodes);
     let candidates = sim.nodes_where(|node| node.is_up() && node.role() == Role::Candidate);
-    let highest =
-        candidates.nodes().reduce(|best, node| if sim.labels().ids.is_higher(node, best) { node } else { best })?;
+    let highest = highest_id(sim, candidates)?;
     let successor = |&from: &ProcessId| {
         let mut ring = (1..count).map(|steps| topology.process_at((topology.slot(from) + steps * stride) % count));
         ring.find(|&node| sim.node(node).hears(from))

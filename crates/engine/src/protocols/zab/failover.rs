@@ -20,8 +20,8 @@ fn signal(sim: &dyn Simulation, step: &Step) -> Option<Signal> {
     let was_established = |leader| sim.facts().last_elected() == Some(leader);
     step.notes.iter().find_map(|&note| match note {
         Note::VoteSettled { leader, .. } if leader == node => Some(Signal::Chose(node, compare(sim, node)?, None)),
-        Note::LeaderLost { leader } if !was_established(leader) => Some(Signal::Restarted(Some(leader))),
-        Note::LeadershipAbandoned { .. } if !was_established(node) => Some(Signal::Restarted(None)),
+        Note::LeaderLost { leader } if !was_established(leader) => Some(Signal::Restarted),
+        Note::LeadershipAbandoned { .. } if !was_established(node) => Some(Signal::Restarted),
         _ => None,
     })
 }

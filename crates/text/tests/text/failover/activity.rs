@@ -3,6 +3,8 @@
 use super::helpers::{CLUSTERS, assert_tells, assert_well_formed, full_text, play, step_until, words};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::facts::Standing;
+use conclave_engine::sim::facts::failovers::{Activity, PhaseKind};
+use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{Fault, MILLISECOND, Pcg, SECOND, Target};
 use conclave_test_support::cluster::n;
 use conclave_test_support::sweep;
@@ -24,9 +26,9 @@ fn the_wait_for_an_absent_winner_is_told_while_it_lasts_and_is_a_phase() {
         player.apply_action(fault(Target::Process(fourth)));
         step_until(&mut player, |sim| sim.facts().failovers()[1].current_stall().is_some());
         assert_eq!(title(&player), "Waiting for N4 to lead");
-        assert_tells(&player, &["N4, so the nodes that settled on N4 must wait"]);
+        assert_tells(&player, &["N4, so the nodes that expect N4 to lead will wait"]);
         player.advance(20 * SECOND);
-        assert_tells(&player, &["Blocked for", "had settled on N4", "time out.\nN3 won"]);
+        assert_tells(&player, &["Blocked for", "expected N4 to lead were left waiting.\nN3 won"]);
         let phases = headline(&words(&player), player.sim()).account.unwrap().describe_phases();
         assert!(phases.contains("Waiting for N4: "), "{phases}");
     }
@@ -54,6 +56,10 @@ fn a_ring_whose_election_has_died_out_waits_for_a_timeout() {
     player.apply_action(Fault::Crash(Target::Process(n(4))));
     player.advance(SECOND);
     assert_tells(&player, &["only a timeout starts an election"]);
+    player.advance(10 * SECOND);
+    let facts = player.sim().facts();
+    let longest = facts.phases(&facts.failovers()[1]).into_iter().max_by_key(|phase| phase.until - phase.from);
+    assert_eq!(longest.unwrap().kind, PhaseKind::Retry);
 }
 
 #[test]
@@ -94,14 +100,53 @@ fn an_obstacle_that_grows_names_the_later_faults_too() {
     assert_tells(&play("raft, first_leader: 1", script, 7), &["paused N4, so the largest connected group has 1 of 5"]);
 }
 
+#[test]
+fn a_missing_quorum_names_the_stopped_nodes_of_a_group_that_is_large_enough() {
+    let script = "at: 5s, crash: 3; at: 5s, partition: [[1, 2], [3, 4, 5]]";
+    assert_tells(&play("paxos, first_leader: 1", script, 7), &["No node can", "crashed N3 and cut off N1 and N2, so"]);
+}
+
+#[test]
+fn the_time_after_a_client_steps_down_is_no_takeover_while_it_keeps_its_session() {
+    let player = play("zookeeper, seed: 10", "at: 1374ms, pause: S3", 3);
+    let facts = player.sim().facts();
+    let kinds: Vec<_> = facts.phases(&facts.failovers()[1]).iter().map(|phase| phase.kind).collect();
+    assert_eq!(kinds, [PhaseKind::Service]);
+}
+
+#[test]
+fn no_node_wins_before_the_timeout_that_an_idle_cluster_is_said_to_need() {
+    for cluster in &CLUSTERS[..6] {
+        for seed in 1..=sweep::size(12, 120) {
+            let mut player = play(&format!("{cluster}, seed: {seed}"), "at: 5s, pause: leader", 5);
+            step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+            player.advance(Pcg::new(seed, 3).between(0, 60 * MILLISECOND));
+            let victims = if player.sim().has_node_quorums() { &[4][..] } else { &[2, 4] };
+            for &victim in victims {
+                player.apply_action(Fault::Crash(Target::Process(n(victim))));
+            }
+            let mut earliest_win = 0;
+            while let Some(activity) = player.sim().facts().activity(&player.sim().facts().failovers()[1]) {
+                if activity == Activity::Idle {
+                    earliest_win = player.sim().facts().next_timeout().map_or(0, |(due_at, _)| due_at);
+                }
+                assert!(player.now() < 60 * SECOND, "{cluster}, seed {seed}");
+                player.advance(2 * MILLISECOND);
+            }
+            assert!(player.now() >= earliest_win, "{cluster}, seed {seed}: {} < {earliest_win}", player.now());
+        }
+    }
+}
+
 /// The first claim of the story that the nodes' standings contradict.
 fn contradiction(player: &Player) -> Option<String> {
     let sim = player.sim();
     let story = headline(&words(player), sim);
     let text = format!("{}.\n{}", story.title, full_text(&story.account?));
     let has_candidate = sim.nodes().any(|node| node.is_up() && node.standing() == Standing::Candidate);
+    let has_request = sim.messages_in_flight().any(|flight| flight.shape == Shape::Request);
     let mut claims: Vec<_> = ["Election.", "The servers vote", "Each candidate challenges", "The highest ID is passed"]
-        .map(|claim| (claim.to_owned(), has_candidate))
+        .map(|claim| (claim.to_owned(), has_candidate || has_request))
         .into();
     for node in sim.nodes() {
         let is_candidate = node.standing() == Standing::Candidate;

@@ -69,7 +69,7 @@ fn a_paused_majority_is_an_unfinished_failover() {
     let mut player = play("raft", "at: 2s, pause: 1; at: 3s, pause: 3; at: 4s, pause: 4", 5);
     assert_tells(
         &player,
-        &["paused N1, N3 and N4.", "No node can take over. The largest connected group has 2 of 5 voters"],
+        &["paused N1, N3 and N4.", "No node can take over for now. The largest connected group has 2 of 5 voters"],
     );
     assert_eq!(headline(&words(&player), player.sim()).title, "Leader N2 can't commit");
     assert!(

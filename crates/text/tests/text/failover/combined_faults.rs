@@ -8,7 +8,7 @@ fn a_split_bully_election_blames_neither_winner() {
         let script = "at: 3s, crash: 4; at: 3s, cut: {from: 2, to: 3}; at: 3s, crash: 5";
         let mut player = play(&format!("bully, seed: {seed}"), script, 3);
         player.advance_until(2_000_000, &|sim| sim.facts().has_split_brain());
-        assert_tells(&player, &["compete with N4 (down)", "so N2 and N3 each claimed the win."]);
+        assert_tells(&player, &["N4 (down)", "couldn't compete", "so N2 and N3 each claimed the win."]);
     }
 }
 
@@ -28,4 +28,12 @@ fn a_missing_quorum_names_every_missing_voter() {
 fn a_forced_timeout_is_told_even_if_no_other_node_could_win() {
     let script = "at: 2s, cut: {from: 2, to: 3}; at: 2s, crash: 4; at: 2s, crash: 1; at: 2050ms, timeout_now: 5";
     assert_tells(&play("raft, first_leader: 1", script, 9), &["N5 won", "It was told to ask"]);
+}
+
+#[test]
+fn an_election_that_loses_its_winner_does_not_blame_the_crash_of_a_low_id() {
+    let bully = play("bully, seed: 3", "at: 150ms, pause: 5; at: 443ms, crash: 1; at: 483ms, pause: 4", 2);
+    assert_tells(&bully, &["The scenario paused N4, so", "left waiting.\nN3 won"]);
+    let ring = play("ring, seed: 3", "at: 1814ms, pause: 5; at: 3124ms, pause: 4; at: 4s, crash: 1", 7);
+    assert_tells(&ring, &["start again. The scenario paused N4, so"]);
 }

@@ -33,7 +33,7 @@ fn a_successor_that_is_down_too_misses_its_turn() {
 #[test]
 fn an_offline_partition_names_the_broker_that_it_needs() {
     let script = "at: 2s, crash: 2; at: 6s, crash: 1; at: 10s, restart: 2";
-    assert_tells(&play("kafka, nodes: 2", script, 15), &["No node can take over.", "wait for N1"]);
+    assert_tells(&play("kafka, nodes: 2", script, 15), &["No node can take over for now.", "wait for N1"]);
     assert_tells(
         &play("kafka, nodes: 2, settings: {unclean: true}", script, 15),
         &["N2 was appointed", "unclean election"],
@@ -45,7 +45,7 @@ fn no_successor_is_promised_while_the_service_is_down() {
     for cluster in ["lease", "kafka"] {
         assert_tells(
             &play(cluster, "at: 5s, crash: S1; at: 6s, crash: leader", 15),
-            &["No node can take over.", "is unavailable"],
+            &["No node can take over for now.", "is unavailable"],
         );
     }
 }

@@ -106,7 +106,7 @@ fn a_broken_ring_is_blocked_until_its_repair_and_then_waits_for_a_timer() {
 #[test]
 fn zab_blames_a_winner_that_is_gone() {
     let player = play("zab", "at: 5s, crash: 5; at: 5150ms, crash: 4", 12);
-    assert_tells(&player, &["crashed N4", "settled on N4", "N3 won"]);
+    assert_tells(&player, &["crashed N4", "expected N4 to lead", "N3 won"]);
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn zab_stays_blocked_between_its_rounds_and_names_the_faults() {
     let mut player = play("zab", "at: 5s, cut: {from: 3, to: 4}; at: 5s, crash: 1; at: 5s, crash: 5", 6);
     for _ in 0..500 {
         player.advance(10 * MILLISECOND);
-        assert_tells(&player, &["No node can take over.", "between N3 and N4 and crashed N1", "choosing N4"]);
+        assert_tells(&player, &["No node can take over for now.", "between N3 and N4 and crashed N1", "choosing N4"]);
     }
 }
 
@@ -164,4 +164,20 @@ fn a_claim_in_flight_is_not_a_wait_to_retry() {
     player.advance(15 * SECOND);
     assert_tells(&player, &["was chosen, but never took over", &format!("the lease granted to {claimant}")]);
     assert!(!phase_ids(&player).contains(&"retry"));
+}
+
+#[test]
+fn the_wait_for_a_check_of_the_lease_remains_a_phase_if_that_standby_then_fails() {
+    let player = play("lease, seed: 11", "at: 200ms, pause: 1; at: 3122ms, crash: 2", 8);
+    assert_tells(&player, &["N2 was chosen, but never took over"]);
+    assert_eq!(phase(&player, PhaseKind::Poll).until / 1_000, 3_102);
+}
+
+#[test]
+fn many_waits_for_replies_merge_into_one_phase() {
+    let script = "at: 2988ms, pause: 5; at: 3597ms, isolate: 2; at: 4267ms, cut: {from: 4, to: 3}";
+    let player = play("ring, seed: 9", script, 5);
+    let facts = player.sim().facts();
+    let ids: Vec<_> = facts.phases(&facts.failovers()[1]).iter().map(|phase| phase.kind.id()).collect();
+    assert_eq!(ids, ["detection", "unanswered"]);
 }

@@ -3,7 +3,9 @@
 use super::obstacle::can_compete;
 use super::{Attempt, Defeat, Failover, Obstacle};
 use crate::sim::facts::Facts;
-use crate::sim::{NodeSet, ProcessId, Role};
+use crate::sim::facts::step::has_purpose;
+use crate::sim::network::message::Purpose;
+use crate::sim::{NodeSet, ProcessId, Role, Simulation};
 
 /// The state of a failover that has no winner yet. The headline and the last row both describe it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -68,13 +70,18 @@ impl Facts<'_> {
     fn shared_activity(self, failover: &Failover) -> Activity<'_> {
         let sim = self.sim;
         let candidates = sim.nodes_where(|node| node.role() == Role::Candidate && can_compete(sim, node.id()));
+        let has_active_candidate = candidates.nodes().map(|node| sim.node(node)).any(sim.failover_rules().is_active);
         match candidates.nodes().find(|&node| failover.chosen.is_some() && sim.node(node).known_leader() == Some(node))
         {
             Some(node) => Activity::Synchronization(node),
-            None if candidates.nodes().map(|node| sim.node(node)).any(sim.failover_rules().is_active) => {
-                Activity::SharedElection
-            }
+            None if has_active_candidate || has_candidacy_in_flight(sim) => Activity::SharedElection,
             None => Activity::Idle,
         }
     }
+}
+
+/// Whether a message that starts or continues an election is on its way to a running node.
+pub(super) fn has_candidacy_in_flight(sim: &dyn Simulation) -> bool {
+    let mut messages = sim.messages_in_flight().map(|flight| flight.message);
+    messages.any(|message| sim.node(message.to).is_up() && has_purpose(sim, message.kind, Purpose::Candidacy))
 }

@@ -3,7 +3,7 @@
 use super::fault_log::FaultLog;
 use super::injected_faults::Faults;
 use crate::sim::facts::StepDownCause;
-use crate::sim::{NodeSet, ProcessId, Simulation};
+use crate::sim::{Node, NodeSet, ProcessId, Simulation};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cause {
@@ -109,8 +109,7 @@ impl Problem {
             let reached = (node.connected_nodes() & voters).len();
             (!node.reaches_quorum()).then_some(Problem::NoQuorum { reached, total: voters.len() })
         } else {
-            let followers = sim.nodes_where(|other| other.is_up() && other.known_leader() == Some(leader));
-            let cut_off = followers - within_reach(sim, leader);
+            let cut_off = cut_off_from(sim, leader);
             let rivals = sim.facts().running_leaders() & (node.connected_nodes() - leader.into());
             if cut_off.is_empty() { rivals.nodes().next().map(Problem::Rival) } else { Some(Problem::CutOff(cut_off)) }
         }
@@ -123,9 +122,21 @@ pub(super) fn reaches_working_server(sim: &dyn Simulation, node: ProcessId) -> b
     servers.any(|server| server.is_up() && server.reaches_service() && sim.network().is_linked(node, server.id()))
 }
 
-/// The nodes that hear from `sender` directly or through others, and the sender itself.
-fn within_reach(sim: &dyn Simulation, sender: ProcessId) -> NodeSet {
-    let mut reached = NodeSet::from(sender);
+/// The followers that `leader` can't reach, and the nodes without a running leader that no leader reaches.
+fn cut_off_from(sim: &dyn Simulation, leader: ProcessId) -> NodeSet {
+    let leaders = sim.facts().running_leaders();
+    let reached_by_any = within_reach(sim, leaders);
+    let depends_on_leader = |node: Node| match node.known_leader() {
+        Some(known) if known == leader => true,
+        Some(known) if leaders.contains(known) => false,
+        _ => !reached_by_any.contains(node.id()),
+    };
+    sim.nodes_where(|node| node.is_up() && depends_on_leader(node)) - within_reach(sim, leader.into())
+}
+
+/// The `senders`, and the nodes that hear from them directly or through others.
+fn within_reach(sim: &dyn Simulation, senders: NodeSet) -> NodeSet {
+    let mut reached = senders;
     loop {
         let next = sim.nodes_where(|node| reached.nodes().any(|from| node.hears(from))) | reached;
         if next == reached {
@@ -137,11 +148,7 @@ fn within_reach(sim: &dyn Simulation, sender: ProcessId) -> NodeSet {
 
 impl Cause {
     /// Finds the faults behind a `problem` from [`Problem::of`].
-    pub(super) fn of(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId, mut problem: Problem) -> Cause {
-        if let Problem::CutOff(followers) = &mut problem {
-            let undecided = sim.nodes_where(|node| node.is_up() && node.known_leader().is_none());
-            *followers = *followers | (undecided - within_reach(sim, leader));
-        }
+    pub(super) fn of(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId, problem: Problem) -> Cause {
         let mut faults = match problem {
             Problem::NoQuorum { .. } => needed_to_break_quorum(sim, log, leader),
             Problem::NoService => log.separating(sim, leader, &|peer| !peer.is_node()),

@@ -179,3 +179,7 @@ impl Choice {
         Choice::HighestId(sim.nodes_where(|other| sim.labels().ids.is_higher(other.id(), node)))
     }
 }
+
+pub(crate) fn highest_id(sim: &dyn Simulation, nodes: NodeSet) -> Option<ProcessId> {
+    nodes.nodes().reduce(|best, node| if sim.labels().ids.is_higher(node, best) { node } else { best })
+}

@@ -46,7 +46,7 @@ impl Faults {
         }
     }
 
-    pub(super) fn merge(&mut self, other: &Faults) {
+    pub fn merge(&mut self, other: &Faults) {
         other.0.iter().for_each(|fault| self.add(Some(fault)));
     }
 

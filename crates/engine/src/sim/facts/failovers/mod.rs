@@ -4,6 +4,7 @@
 
 mod activity;
 mod attempts;
+mod campaigns;
 mod cause;
 mod choice;
 mod cost;
@@ -20,6 +21,7 @@ mod tracker;
 pub use activity::Activity;
 pub use attempts::{Attempt, Defeat};
 pub use cause::{Cause, Problem, Silence};
+pub(crate) use choice::highest_id;
 pub use choice::{Absence, Appointment, Choice, Head, OtherWinner, Win};
 pub(super) use cost::harmful_write;
 pub use cost::{Cost, Overwritten};
@@ -203,7 +205,7 @@ impl<'a> Facts<'a> {
         let win = self.latest_failover()?.win.as_ref()?;
         let candidacy =
             self.candidacies().recent().last().filter(|one| one.asks_for.is_some() && one.term > win.term)?;
-        attempts::can_still_win(self.sim, candidacy).then_some(candidacy)
+        campaigns::can_still_win(self.sim, candidacy).then_some(candidacy)
     }
 
     /// Whether messages that the lost leader sent before the failover will still reset the timers of its followers.

@@ -108,9 +108,18 @@ impl Obstacle {
     /// The faults behind an obstacle that comes from missing links or nodes.
     fn faults(self, sim: &dyn Simulation, log: &FaultLog) -> Option<Faults> {
         Some(match self {
-            Obstacle::NoQuorum { node, .. } | Obstacle::UnreachableFavorite(node) => {
-                log.separating(sim, node, &ProcessId::is_node)
+            Obstacle::NoQuorum { node, needed, .. } => {
+                // Another group may be large enough, and lack a quorum only because some of its nodes have stopped.
+                let group = |from| sim.nodes_where(|to| to.id() == from || sim.network().is_linked(from, to.id()));
+                let mut faults = log.separating(sim, node, &ProcessId::is_node);
+                faults.merge(&log.breaking(
+                    sim,
+                    &|from, to| from == to && from.is_node() && group(from).len() >= needed,
+                    sim.now(),
+                ));
+                faults
             }
+            Obstacle::UnreachableFavorite(node) => log.separating(sim, node, &ProcessId::is_node),
             Obstacle::AbsentWinner { winner, waiting } => {
                 log.separating(sim, waiting.nodes().next()?, &|peer| peer == winner)
             }

@@ -1,6 +1,6 @@
 //! Where the time of a failover went.
 
-use super::{Failover, Mark, Obstacle};
+use super::{Failover, Mark, Means, Obstacle};
 use crate::sim::facts::Facts;
 use crate::sim::{Micros, NodeSet, sort_by_key};
 
@@ -26,6 +26,8 @@ pub enum PhaseKind {
     Election,
     /// A candidate or the service waited for these nodes, which didn't answer.
     Unanswered(NodeSet),
+    /// The leader had stepped down, but the service had yet to confirm or replace it.
+    Service,
     /// The lease or session had run out, but the process that noticed had yet to check it and act.
     Poll,
     /// The watch notification was on its way to the next client.
@@ -49,6 +51,7 @@ impl PhaseKind {
             PhaseKind::Retry => "retry",
             PhaseKind::Election => "election",
             PhaseKind::Unanswered(_) => "unanswered",
+            PhaseKind::Service => "service",
             PhaseKind::Poll => "poll",
             PhaseKind::Notification => "notification",
             PhaseKind::Finalization => "finalization",
@@ -58,10 +61,18 @@ impl PhaseKind {
     }
 }
 
-/// With more phases than this, the failed attempts include the waits between them.
+/// With more phases than this, the failed attempts include the waits between them, and waits for replies merge.
 const MAX_PHASES: usize = 7;
+/// Later waits count toward the phase around them.
+const MAX_WAITS: usize = 16;
 
 impl Failover {
+    pub(super) fn add_wait(&mut self, wait: Phase) {
+        if self.waits.len() < MAX_WAITS {
+            self.waits.push(wait);
+        }
+    }
+
     fn last_defeat(&self) -> Option<Mark> {
         self.attempts.iter().filter_map(|attempt| Some(attempt.defeat?.0)).max()
     }
@@ -102,6 +113,13 @@ impl Facts<'_> {
             }
         }
         if phases.len() > MAX_PHASES {
+            phases.dedup_by(|next, phase| {
+                let (PhaseKind::Unanswered(first), PhaseKind::Unanswered(second)) = (phase.kind, next.kind) else {
+                    return false;
+                };
+                *phase = Phase { kind: PhaseKind::Unanswered(first | second), until: next.until, ..*phase };
+                true
+            });
             for index in 1..phases.len() - 1 {
                 if (phases[index].kind, phases[index + 1].kind) == (PhaseKind::Retry, PhaseKind::FailedAttempt) {
                     phases[index].kind = PhaseKind::FailedAttempt;
@@ -140,7 +158,9 @@ impl Facts<'_> {
         // A wait in an attempt that failed is part of that attempt.
         let last_defeat = failover.last_defeat().unwrap_or_default().at;
         for wait in &failover.waits {
-            add(wait.kind, wait.from.max(last_defeat), wait.until);
+            let is_outside_attempts =
+                wait.kind == PhaseKind::Retry || failover.detection.is_some_and(|it| wait.until <= it.mark.at);
+            add(wait.kind, if is_outside_attempts { wait.from } else { wait.from.max(last_defeat) }, wait.until);
         }
         if let (Some(from), Some(detection)) = (failover.countdown.from, failover.detection)
             && let Some(timeout) = detection.means.timeout().filter(|_| self.sim.failover_rules().expires_on_ticks)
@@ -148,6 +168,9 @@ impl Facts<'_> {
             add(PhaseKind::Poll, from + timeout, detection.mark.at);
         }
         add(PhaseKind::Detection, 0, failover.detection.map_or(end, |detection| detection.mark.at));
+        if self.sim.has_service() && failover.detection.is_some_and(|it| matches!(it.means, Means::SteppedDown(_))) {
+            add(PhaseKind::Service, 0, failover.attempts.first().map_or(end, |attempt| attempt.began.at));
+        }
         add(PhaseKind::Synchronization, failover.chosen.map_or(end, |mark| mark.at), end);
         add(PhaseKind::Announcement, failover.win.as_ref().map_or(end, |win| win.mark.at), end);
         let counts_votes = failover.attempts.iter().any(|attempt| attempt.asks_for.is_some());

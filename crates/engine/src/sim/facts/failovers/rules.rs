@@ -68,6 +68,6 @@ pub(crate) enum Signal {
     Detected(Means),
     /// The process has chosen this node. It may have detected the old leader's loss in the same step.
     Chose(ProcessId, Choice, Option<Means>),
-    /// The process has given up on the shared election, and starts it again. It had chosen this node, if any.
-    Restarted(Option<ProcessId>),
+    /// The process has given up on the shared election, and starts it again.
+    Restarted,
 }

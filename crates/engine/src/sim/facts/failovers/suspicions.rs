@@ -10,6 +10,8 @@ use crate::sim::{EventKind, Fault, Micros, Note, ProcessId, Role, Simulation};
 /// The observation that an election goes back to.
 #[derive(Clone, Debug)]
 pub(super) struct Suspicion {
+    /// The leader that was suspected, which a node may not know to have been replaced.
+    pub leader: ProcessId,
     pub detection: Detection,
     pub cause: Cause,
     /// When the node accepted a leader again. Its earlier messages may still be on their way.
@@ -77,7 +79,7 @@ impl Suspicions {
             let inherited = step.delivery.and_then(|flight| self.held(flight.message.from, flight.sent_at));
             let new = inherited.cloned().unwrap_or_else(|| {
                 let leader = before.leader.or(sim.facts().last_elected()).unwrap_or(node);
-                Suspicion { detection, cause: find_cause(sim, log, leader, detection), settled_at: None }
+                Suspicion { leader, detection, cause: find_cause(sim, log, leader, detection), settled_at: None }
             });
             if self.held(node, Micros::MAX).is_none_or(|old| new.supersedes(old)) {
                 self.by_node[slot] = Some(Suspicion { settled_at: None, ..new });

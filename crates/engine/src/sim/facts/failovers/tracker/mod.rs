@@ -10,7 +10,7 @@ use super::suspicions::Suspicions;
 use super::{Cause, Choice, Detection, Failover, Mark, Problem, Signal, harmful_write};
 use crate::sim::cluster::term_and_role::RoleState;
 use crate::sim::facts::{Candidacies, Step, StepDownCause};
-use crate::sim::{CoordinationState, Fault, NodeSet, Note, ProcessId, Simulation, Term};
+use crate::sim::{CoordinationState, Fault, Micros, NodeSet, Note, ProcessId, Simulation, Term};
 use std::sync::Arc;
 
 #[derive(Clone, Debug, Default)]
@@ -35,6 +35,8 @@ pub(in crate::sim) struct FailoverTracker {
     early_detection: Option<Detection>,
     /// For each node, the nodes that haven't answered its latest request.
     awaited: Vec<NodeSet>,
+    /// When an election message last arrived.
+    last_election_delivery: Micros,
     tenure_count: usize,
     /// Whether followers don't report their leader, as custom code may choose. Its outages then never end.
     has_silent_followers: bool,
@@ -47,8 +49,6 @@ struct News {
     winner: Option<ProcessId>,
     passes_turn: bool,
     restarts: bool,
-    /// The node that the abandoned election had chosen.
-    abandoned: Option<ProcessId>,
     /// Whether no failover was open before.
     begins: bool,
     is_outage: bool,
@@ -136,7 +136,6 @@ impl FailoverTracker {
             winner: sim.facts().last_elected().filter(|_| has_winner),
             passes_turn: false,
             restarts: false,
-            abandoned: None,
             begins: false,
             is_outage: is_outage && sim.has_node_quorums() && !self.has_silent_followers,
         };
@@ -158,10 +157,7 @@ impl FailoverTracker {
                 self.choice = Some((node, choice));
                 means = own;
             }
-            Some(Signal::Restarted(chosen)) => {
-                news.restarts = true;
-                news.abandoned = chosen;
-            }
+            Some(Signal::Restarted) => news.restarts = true,
             None => {}
         }
         news.detection = means.map(|means| Detection { mark: Mark::now(sim), process, means }).or(news.detection);

@@ -63,8 +63,9 @@ impl FailoverTracker {
         let is_aftermath = ended_at
             .is_some_and(|at| at >= sim.facts().last_fault_at() && sim.now() <= at + 2 * sim.failover_rules().timeout);
         let suspicion = step.process.and_then(|node| self.suspicions.held(node, sim.now()));
-        let is_same_race =
-            ended_at == Some(sim.now()) || suspicion.is_some_and(|it| Some(it.detection.mark) <= last.ended);
+        let is_same_race = ended_at == Some(sim.now())
+            || suspicion.is_some_and(|it| Some(it.detection.mark) <= last.ended)
+            || has_no_ranking(sim) && news.winner.is_some_and(|node| sim.network().is_cut(leader, node));
         if let Some(node) = news.winner.filter(|&node| {
             has_no_ranking(sim) && node != leader && is_aftermath && is_same_race && !last.is_recovery()
         }) {
@@ -73,7 +74,14 @@ impl FailoverTracker {
             self.incumbents.insert(0, (node, Problem::of(sim, node)));
             return true;
         }
-        let continues = is_aftermath && (last.is_recovery() || news.is_outage && is_same_race)
+        // The announcement was still on its way when another node gave up on the previous leader.
+        let is_late_suspicion = has_no_ranking(sim)
+            && suspicion.is_some_and(|it| {
+                it.leader != leader
+                    && Some(it.leader) == last.previous
+                    && !sim.network().is_cut(leader, it.detection.process)
+            });
+        let continues = is_aftermath && (last.is_recovery() || is_late_suspicion || news.is_outage && is_same_race)
             || has_no_ranking(sim) && is_straggler && last.is_reunion();
         if continues {
             Arc::make_mut(last).reopen(sim);
@@ -102,10 +110,15 @@ impl FailoverTracker {
                 detection = news.detection;
             }
         }
-        // A node that has started loses its challenge, unless it doesn't hear from the leader.
-        if let Problem::Joined(node) = cause.problem
-            && cause.faults.is_empty()
-        {
+        // A node that has started or lost an earlier leader would have followed this one, had it heard from it.
+        let unaware = match cause.problem {
+            Problem::Joined(node) if cause.faults.is_empty() => Some(node),
+            Problem::Unheard(node, _) if suspicion.is_some_and(|it| it.leader != leader) => {
+                sim.network().is_cut(leader, node).then_some(node)
+            }
+            _ => None,
+        };
+        if let Some(node) = unaware {
             let (silence, faults) =
                 self.log.silence(sim, &|from, to| [from, to].iter().all(|end| [leader, node].contains(end)), 0, 0);
             cause = Cause { problem: Problem::Unheard(node, silence), faults };

@@ -1,13 +1,12 @@
 //! Takes an open failover from its detection to its end.
 
 use super::{FailoverTracker, News, has_no_ranking};
+use crate::sim::facts::failovers::activity::has_candidacy_in_flight;
 use crate::sim::facts::failovers::injected_faults::Faults;
 use crate::sim::facts::failovers::obstacle::{can_compete, takes_part};
 use crate::sim::facts::failovers::{Cause, Choice, Detection, Failover, Head, Mark, Means, Problem, Win};
-use crate::sim::facts::step::has_purpose;
 use crate::sim::facts::{Candidacies, Step, StepDownCause};
-use crate::sim::network::message::Purpose;
-use crate::sim::{Flight, Node, NodeSet, ProcessId, Role, Simulation};
+use crate::sim::{Node, NodeSet, ProcessId, Role, Simulation};
 use std::sync::Arc;
 
 impl FailoverTracker {
@@ -32,19 +31,20 @@ impl FailoverTracker {
         if step.is_action() {
             self.update_cause(failover, sim);
         }
-        let was_detected = failover.detection.is_some();
+        // A timer from before the detection belongs to an earlier election.
+        let restarts = news.restarts
+            && failover.detection.is_some_and(|it| step.timer().is_none() || it.mark.at <= step.timer_set_at);
         self.update_detection(failover, sim, news);
         failover.update_stall(sim, &self.log);
         if rules.counts_votes {
             failover.update_campaigns(sim, &self.log, step, candidacies, news.begins);
         } else if news.passes_turn {
             failover.pass_turn(sim, &self.log, self.holder);
-        } else if let Some(node) = step.process.filter(|&node| news.restarts && was_detected && can_compete(sim, node))
-        {
+        } else if let Some(node) = step.process.filter(|&node| restarts && can_compete(sim, node)) {
             if self.restarted.is_empty() || self.restarted.contains(node) {
                 self.restarted = NodeSet::default();
                 self.choice = None;
-                failover.restart_election(sim, &self.log, node, news.abandoned);
+                failover.restart_election(sim, &self.log, node, self.last_election_delivery);
             }
             self.restarted.insert(node);
         }
@@ -174,13 +174,11 @@ impl FailoverTracker {
     }
 }
 
-/// Whether every running node follows a stopped leader and no election is left, so that its failure is unnoticed again.
+/// Whether every running node follows the lost leader and no election is left, so that the loss is unnoticed again.
 fn is_reassured(sim: &dyn Simulation, failover: &Failover) -> bool {
-    let follows = |node: Node| node.role() == Role::Follower && node.known_leader() == failover.previous;
-    let starts_election =
-        |it: &Flight| sim.node(it.message.to).is_up() && has_purpose(sim, it.message.kind, Purpose::Candidacy);
+    let follows = |node: Node| node.role() != Role::Candidate && node.known_leader() == failover.previous;
     has_no_ranking(sim)
-        && failover.previous.is_some_and(|leader| !sim.node(leader).is_up())
         && sim.nodes().all(|node| !node.is_up() || follows(node))
-        && !sim.messages_in_flight().any(starts_election)
+        && failover.previous.is_some_and(|leader| Problem::of(sim, leader).is_some())
+        && !has_candidacy_in_flight(sim)
 }

@@ -6,14 +6,14 @@ use crate::sim::facts::failovers::obstacle::takes_part;
 use crate::sim::facts::failovers::{Failover, Phase, PhaseKind};
 use crate::sim::{NodeSet, ProcessId, Simulation};
 
-/// Later waits count toward the phase around them.
-const MAX_WAITS: usize = 16;
-
 impl FailoverTracker {
     /// Adds the wait that ends with this step, if there is one.
     pub(super) fn update_waits(&mut self, failover: &mut Failover, sim: &dyn Simulation, step: &Step, news: &News) {
         if news.begins {
             self.awaited.clear();
+        }
+        if step.has_election_delivery(sim) {
+            self.last_election_delivery = sim.now();
         }
         let Some(node @ ProcessId::Node(_)) = step.process else { return };
         self.awaited.resize(sim.topology().nodes.into(), NodeSet::default());
@@ -21,10 +21,9 @@ impl FailoverTracker {
         if let Some((kind, from)) = (sim.failover_rules().wait)(sim, step, failover, *awaited)
             && kind != PhaseKind::Unanswered(NodeSet::default())
             && failover.detection.is_some()
-            && failover.waits.len() < MAX_WAITS
             && takes_part(sim, node)
         {
-            failover.waits.push(Phase { kind, from, until: sim.now() });
+            failover.add_wait(Phase { kind, from, until: sim.now() });
         }
         let sender: NodeSet =
             step.delivery.iter().map(|flight| flight.message.from).filter(|it| it.is_node()).collect();
