@@ -131,13 +131,13 @@ failover-means-old-session =
         [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
        *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
     }
-failover-means-lapsed = Er zählte { $timeout } herunter und wartete dann auf seine nächste Abfrage.
+failover-means-lapsed = { $node } zählte { $timeout } herunter und wartete dann auf seine nächste Abfrage.
 failover-countdown =
     { $is_earlier ->
         [true] Die letzte Erneuerung kam { $time } vor dem Fehler an.
        *[false] Erst { $time } nach dem Fehler sah { $node } die letzte Erneuerung.
     }
-failover-countdown-restarted = die Frist hatte nach { $time } neu begonnen
+failover-countdown-restarted = die Frist begann nach { $time } neu
 failover-means-vacant =
     { $service ->
         [queue] Der Znode von { $leader } wurde gelöscht, also musste keine Session ablaufen.
@@ -171,6 +171,12 @@ failover-blocked-until =
         [true] du { $did } hast
        *[false] das Szenario { $did } hat
     }
+failover-blocked-and-failed =
+    { $count ->
+        [0] { $blocked }
+        [one] { $blocked }, und ein Versuch scheiterte
+       *[other] { $blocked }, und { $count } Versuche scheiterten
+    }
 failover-stalled = Vorerst kann kein Knoten übernehmen
 # $clause is a defeat or an obstacle. Without faults, it is a sentence of its own.
 failover-result-of = { $faults }, und { $clause }.
@@ -199,7 +205,7 @@ failover-defeat-unavailable =
     { $service ->
         [none] { $node } konnte seine Wahl nicht beenden
         [lock] auch die Lease von { $node } musste ablaufen
-        [partition] { $node } konnte seine Ernennung{ $in_term } nicht annehmen
+        [partition] { $node } blieb{ $in_term } ernannt, bis auch seine Session ablief
         [database] auch der Key von { $node } musste ablaufen
        *[other] auch die Session des nächsten Knotens { $node } musste ablaufen
     }
@@ -405,7 +411,7 @@ failover-cost-outage =
         [true] { $time } lang war kein Commit möglich.
        *[false] { $time } lang arbeitete kein Leader.
     }
-failover-cost-no-outage = Der Cluster war nie ohne Leader.
+failover-cost-no-outage = Es gab keinen Ausfall.
 failover-cost-overwritten =
     { $count ->
         [1] Eintrag { $first } von { $node } wurde überschrieben.
@@ -462,6 +468,7 @@ failover-phase =
         [retry] Erneutes Warten
         [notification] Watch-Nachricht
         [unanswered] Warten auf { $nodes }
+        [status] Keine Statusantwort von { $nodes }
         [finalization] Warten auf Stimmen
         [synchronization] Log-Abgleich
         [announcement] Erster Heartbeat

@@ -131,13 +131,13 @@ failover-means-old-session =
         [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
        *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
     }
-failover-means-lapsed = It counted down { $timeout }, and then waited for its next check of the lease.
+failover-means-lapsed = { $node } counted down { $timeout }, and then waited for its next check of the lease.
 failover-countdown =
     { $is_earlier ->
         [true] The last renewal was seen { $time } before the fault.
        *[false] The last renewal didn't reach { $node } until { $time } after the fault.
     }
-failover-countdown-restarted = the countdown had started over { $time } into the failover
+failover-countdown-restarted = the countdown started over { $time } into the failover
 failover-means-vacant =
     { $service ->
         [queue] { $leader }'s znode was deleted, so no session had to expire.
@@ -171,6 +171,12 @@ failover-blocked-until =
         [true] you
        *[false] the scenario
     } { $did }
+failover-blocked-and-failed =
+    { $count ->
+        [0] { $blocked }
+        [one] { $blocked }, and one attempt failed
+       *[other] { $blocked }, and { $count } attempts failed
+    }
 failover-stalled = No node can take over for now
 # $clause is a defeat or an obstacle. Without faults, it is a sentence of its own.
 failover-result-of = { $faults }, so { $clause }.
@@ -199,7 +205,7 @@ failover-defeat-unavailable =
     { $service ->
         [none] { $node } couldn't finish its election
         [lock] the lease granted to { $node } had to expire too
-        [partition] { $node } couldn't take up its appointment{ $in_term }
+        [partition] { $node } stayed appointed{ $in_term } until its session expired too
         [database] { $node }'s key had to expire too
        *[other] { $node }'s session had to expire too
     }
@@ -317,9 +323,9 @@ failover-head-next = It asked first in the deciding round
 failover-head-ordered = It was told to ask
 failover-head-faster = It reached the voters first
 failover-head-higher = It had the higher { $term_word }
-failover-head-only = Only it could reach enough voters
-failover-head-higher-id = Its higher ID gave it the higher ballot in that round
-failover-choice-votes = { $head }, and it won on reaching a majority: { $count } of { $total } { $unit }.
+failover-head-only = It alone could reach enough voters
+failover-head-higher-id = It asked in the same round, where the higher ID breaks the tie
+failover-choice-votes = { $head }, and won once it had a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
 failover-choice-server-id = Among the servers it could reach, it tied for the newest log and had the highest ID.
@@ -405,7 +411,7 @@ failover-cost-outage =
         [true] No write could commit for { $time }.
        *[false] No leader worked for { $time }.
     }
-failover-cost-no-outage = The cluster was never without a leader.
+failover-cost-no-outage = There was no outage.
 failover-cost-overwritten =
     { $count ->
         [1] { $node }'s entry { $first } was overwritten.
@@ -462,6 +468,7 @@ failover-phase =
         [retry] Waiting to retry
         [notification] Watch notification
         [unanswered] Waiting for { $nodes }
+        [status] No status reply from { $nodes }
         [finalization] Wait for late votes
         [synchronization] Syncing logs
         [announcement] First heartbeat

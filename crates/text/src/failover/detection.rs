@@ -23,7 +23,7 @@ impl Teller<'_> {
             RowKind::Detection,
             Some(detection.mark),
             sentence_case(&title),
-            vec![self.describe_means(detection), self.describe_countdown(detection).unwrap_or_default()],
+            vec![self.describe_countdown(detection).unwrap_or_default(), self.describe_means(detection)],
         ))
     }
 
@@ -59,7 +59,7 @@ impl Teller<'_> {
             }
             Means::Expired(_) => t!("failover-means-expired", service, leader, timeout),
             Means::OldSessionExpired(_) => t!("failover-means-old-session", service, leader, timeout),
-            Means::LeaseLapsed(_) => t!("failover-means-lapsed", timeout),
+            Means::LeaseLapsed(_) => t!("failover-means-lapsed", node = detection.process, timeout),
             Means::Vacant => t!("failover-means-vacant", service, leader),
             Means::OwnLease => t!("failover-means-own-lease").into(),
             Means::Rebalance => t!("failover-means-rebalance").into(),

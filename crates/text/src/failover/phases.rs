@@ -39,6 +39,9 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
         PhaseKind::Detection if failover.previous.is_none() => "startup",
         PhaseKind::Poll if failover.detection.is_some_and(|it| !it.process.is_node()) => "tick",
         PhaseKind::StillLeading if matches!(failover.cause.problem, Problem::Crashed | Problem::Paused) => "led",
+        PhaseKind::Unanswered(_) if sim.replication().is_some() && failover.waits.iter().any(|it| it.kind == kind) => {
+            "status"
+        }
         PhaseKind::Election if sim.has_service() => "takeover",
         _ => kind.id(),
     };

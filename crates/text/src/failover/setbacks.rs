@@ -26,7 +26,7 @@ impl Teller<'_> {
                     sentences.insert(0, self.describe_stall(told));
                 }
                 let time = format_duration(ended().map(|(_, time)| time).sum());
-                match stall.repairs.all().last().map(|repair| &repair.action) {
+                let blocked = match stall.repairs.all().last().map(|repair| &repair.action) {
                     Some(repair) => t!(
                         "failover-blocked-until",
                         time,
@@ -34,7 +34,8 @@ impl Teller<'_> {
                         did = self.clause(&[repair])
                     ),
                     None => t!("failover-blocked", time),
-                }
+                };
+                t!("failover-blocked-and-failed", blocked, count)
             }
             (None, Some(&(attempt, _, defeat))) if count == 1 => self.defeat_title(attempt, defeat),
             _ => t!("failover-attempts-failed", count = spell_count(count)),

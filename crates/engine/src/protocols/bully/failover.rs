@@ -1,7 +1,7 @@
 //! How Bully and its variants choose a coordinator, for the account of a failover.
 
 use super::settings::BullySettings;
-use crate::sim::facts::failovers::{Choice, FailoverRules, Obstacle, PhaseKind, Signal, highest_id};
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal, highest_id};
 use crate::sim::{ProcessId, Role, Simulation, Value, field_by_id};
 
 pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
@@ -11,7 +11,7 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
             step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
         },
         choice: |sim, _, node| Some(Choice::by_id(sim, node)),
-        obstacle: |sim, _| lack_of_quorum(sim).or_else(|| absent_winner(sim)),
+        obstacle: |sim, failover| lack_of_quorum(sim).or_else(|| absent_winner(sim, failover)),
         ..FailoverRules::without_votes(settings.silence_timeout, &["silence"])
     };
     if settings.standby {
@@ -23,10 +23,10 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
 }
 
 /// After an OK, a candidate waits for that node's Coordinator message. The lower candidates defer to it in turn.
-fn absent_winner(sim: &dyn Simulation) -> Option<Obstacle> {
+fn absent_winner(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
     let candidates = sim.nodes_where(|node| node.is_up() && node.role() == Role::Candidate);
     let highest = highest_id(sim, candidates)?;
-    let winner = *sim.inspect(highest).waits_for.first()?;
+    let winner = *sim.inspect(highest).waits_for.first().filter(|&&node| Some(node) != failover.previous)?;
     let reached = sim.node(highest).connected_nodes();
     (!reached.contains(winner) && (candidates - reached).is_empty())
         .then(|| Obstacle::AbsentWinner { winner, waiting: highest.into() })

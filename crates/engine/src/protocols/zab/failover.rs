@@ -44,10 +44,12 @@ fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, _: NodeSet) -> O
 /// Compares the winner of a vote with the best server that it beat.
 fn compare(sim: &dyn Simulation, node: ProcessId) -> Option<Choice> {
     let own = sim.inspect(node).rank?;
-    let voters = sim.node(node).connected_nodes() & sim.members_of(node).voters;
+    // A server can be cut off after its vote has arrived.
+    let reached = sim.node(node).connected_nodes();
+    let voters = sim.members_of(node).voters;
     let beaten = voters.nodes().filter_map(|voter| sim.inspect(voter).rank).filter(|&rank| rank < own);
     // A server with a higher ID would have won a tie, so the comparison with it is the one that decided.
-    let runner_up = beaten.max_by_key(|&rank| (rank.server > node, rank))?;
+    let runner_up = beaten.max_by_key(|&rank| (reached.contains(rank.server), rank.server > node, rank))?;
     Some(Choice::Rank { own, runner_up })
 }
 
@@ -68,17 +70,15 @@ fn unreachable_favorite(sim: &dyn Simulation, failover: &Failover) -> Option<Obs
         return None;
     }
     let able = sim.nodes_where(|node| sim.members().may_vote(node.id()) && node.reaches_quorum());
-    let is_heard = |favorite| !(sim.node(favorite).connected_nodes() & able).is_empty();
+    let is_hopeless = |&node: &ProcessId| !able.contains(node) && !(sim.node(node).connected_nodes() & able).is_empty();
     // Each new round starts with other votes, but ends the same way unless a server settles on one that can win.
-    if let Some(obstacle @ Obstacle::UnreachableFavorite(favorite)) = failover.current_stall().map(|it| it.obstacle)
-        && !able.contains(favorite)
-        && is_heard(favorite)
-        && sim.nodes().all(|node| node.known_leader().is_none_or(|leader| !able.contains(leader)))
-    {
-        return Some(obstacle);
-    }
+    let is_unsettled = sim.nodes().all(|node| node.known_leader().is_none_or(|leader| !able.contains(leader)));
+    let earlier = match failover.current_stall().map(|stall| stall.obstacle) {
+        Some(Obstacle::UnreachableFavorite(favorite)) if is_unsettled => Some(favorite),
+        _ => None,
+    };
     let vote_of = |node| sim.inspect(node).proposed_leader.map(|vote| vote.candidate);
-    let favorite = vote_of(able.nodes().next()?).filter(|&favorite| !able.contains(favorite))?;
-    (is_heard(favorite) && able.nodes().all(|node| vote_of(node) == Some(favorite)))
-        .then_some(Obstacle::UnreachableFavorite(favorite))
+    let current = vote_of(able.nodes().next()?).filter(|&vote| able.nodes().all(|node| vote_of(node) == Some(vote)));
+    let favorites = earlier.into_iter().chain(current).filter(is_hopeless);
+    favorites.max_by_key(|&node| sim.inspect(node).rank).map(Obstacle::UnreachableFavorite)
 }

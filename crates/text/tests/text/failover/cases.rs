@@ -197,7 +197,7 @@ fn a_winner_that_a_rival_unseats_at_once_is_a_failed_attempt() {
             "paused leader N4",
             "N1 noticed",
             "N1 led only briefly",
-            "N3 won ballot 2·N3. Its higher ID gave it the higher ballot",
+            "N3 won ballot 2·N3. It asked in the same round, where the higher ID",
             "for 534 ms",
         ],
     );
@@ -208,7 +208,7 @@ fn candidates_without_a_quorum_notice_and_fail() {
     let player = play("paxos", "at: 1s, crash: 2; at: 1s, cut: {from: 1, to: 3}; at: 2s, pause: leader", 30);
     assert_tells(
         &player,
-        &["N1 noticed", "crashed N2 and cut the link between N1 and N3", "only 2 of the 3", "N5 won", "Only it could"],
+        &["N1 noticed", "crashed N2 and cut the link between N1 and N3", "only 2 of the 3", "N5 won", "It alone could"],
     );
 }
 

@@ -1,6 +1,9 @@
 //! Outcomes that take several faults to explain.
 
 use super::helpers::{assert_tells, play};
+use conclave_engine::sim::SECOND;
+use conclave_engine::sim::facts::failovers::{Problem, Silence};
+use conclave_test_support::cluster::n;
 
 #[test]
 fn a_split_bully_election_blames_neither_winner() {
@@ -36,4 +39,37 @@ fn an_election_that_loses_its_winner_does_not_blame_the_crash_of_a_low_id() {
     assert_tells(&bully, &["The scenario paused N4, so", "left waiting.\nN3 won"]);
     let ring = play("ring, seed: 3", "at: 1814ms, pause: 5; at: 3124ms, pause: 4; at: 4s, crash: 1", 7);
     assert_tells(&ring, &["start again. The scenario paused N4, so"]);
+}
+
+#[test]
+fn zab_names_the_server_that_the_votes_converge_on() {
+    for seed in 1..=12 {
+        let script = "at: 1s, cut: {from: 2, to: 3}; at: 1s, crash: 4; at: 1s, crash: 5";
+        let mut player = play(&format!("zab, seed: {seed}"), script, 2);
+        for _ in 0..40 {
+            assert_tells(&player, &["keep choosing N3"]);
+            player.advance(SECOND / 4);
+        }
+    }
+}
+
+#[test]
+fn a_campaign_that_a_restart_gives_a_chance_counts_as_an_attempt() {
+    let script = "at: 5s, crash: 1; at: 5s, crash: 2; at: 5s, crash: 3; at: 7s, timeout_now: 4; at: 7001ms, restart: 3";
+    let player = play("paxos, first_leader: 1", script, 10);
+    assert_eq!(player.sim().facts().failovers()[1].attempts[0].began.at, 7 * SECOND);
+    assert_tells(&player, &["until the scenario restarted N3, and", "failed."]);
+}
+
+#[test]
+fn zab_gives_the_reason_for_a_win_whose_voters_were_cut_off_after_voting() {
+    let script = "at: 459ms, crash: 5; at: 533ms, isolate: 4; at: 900ms, heal: true";
+    assert_tells(&play("zab, seed: 14", script, 3), &["N4 won", "had the highest ID"]);
+}
+
+#[test]
+fn a_cut_that_lasts_explains_a_timeout_better_than_a_pause_that_has_ended() {
+    let script = "at: 5s, pause: 2; at: 5s, cut: {from: 1, to: 2}; at: 7s, resume: 2";
+    let player = play("raft, first_leader: 1", script, 8);
+    assert_eq!(player.sim().facts().failovers()[1].cause.problem, Problem::Unheard(n(2), Silence::Cut));
 }

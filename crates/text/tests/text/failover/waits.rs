@@ -140,7 +140,7 @@ fn the_last_renewal_and_the_timeout_add_up_to_the_wait() {
             assert!(!countdown.has_restarted, "{cluster} at {at}");
         }
     }
-    assert_tells(&play(PATRONI, "at: 15s, crash: leader", 50), &["30 s leader key expired", "before the fault"]);
+    assert_tells(&play(PATRONI, "at: 15s, crash: leader", 50), &["before the fault", "30 s leader key expired"]);
 }
 
 #[test]
@@ -148,10 +148,7 @@ fn a_service_that_restarts_is_not_said_to_have_seen_a_renewal() {
     let restart = |server| format!("; at: 15200ms, crash: {server}; at: 17s, restart: {server}");
     for (cluster, servers) in [("kafka", &["s1"][..]), (PATRONI, &["s1"]), ("zookeeper", &["s1", "s2", "s3"])] {
         let script = servers.iter().map(restart).fold("at: 15s, crash: leader".to_owned(), |all, one| all + &one);
-        assert_tells(
-            &play(cluster, &script, 60),
-            &["noticed", "The scenario crashed", "the countdown had started over"],
-        );
+        assert_tells(&play(cluster, &script, 60), &["noticed", "The scenario crashed", "the countdown started over"]);
     }
 }
 

@@ -13,7 +13,8 @@ use crate::sim::{Flight, Node, NodeSet, ProcessId, QuorumKind, Role, Simulation,
 const MAX_SEARCHED_FLIGHTS: usize = 1_024;
 
 impl Failover {
-    /// Follows the candidacies of an algorithm that counts votes. A failover that `is_new` takes on those in progress.
+    /// Follows the candidacies of an algorithm that counts votes. A failover that `is_new` takes on those in progress,
+    /// and so does a repair that gives one a chance.
     pub(super) fn update_campaigns(
         &mut self,
         sim: &dyn Simulation,
@@ -22,12 +23,16 @@ impl Failover {
         candidacies: &Candidacies,
         is_new: bool,
     ) {
-        for node in sim.topology().nodes().filter(|&node| is_new || step.process == Some(node)) {
+        for node in sim.topology().nodes().filter(|&node| is_new || step.is_action() || step.process == Some(node)) {
             let has_deposed = step
                 .delivery
                 .is_some_and(|it| it.message.from == node && has_purpose(sim, it.message.kind, Purpose::Candidacy));
             let is_current = |one: &&Candidacy| {
-                one.step == Mark::now(sim).event || is_new && (has_deposed || can_still_win(sim, one))
+                let is_revived =
+                    step.is_action() && self.attempts.iter().all(|it| (it.node, it.candidacy) != (node, one.step));
+                one.step == Mark::now(sim).event
+                    || is_new && has_deposed
+                    || (is_new || is_revived) && can_still_win(sim, one)
             };
             if let Some(candidacy) = candidacies.latest_of(node).filter(is_current) {
                 self.add_campaign(sim, step, candidacy);

@@ -180,16 +180,17 @@ impl FaultLog {
         since: Micros,
         settled: Micros,
     ) -> (Silence, Faults) {
-        let mut silence = None;
+        // A break that still lasts explains more than a repaired one, and a stopped process more than a cut link.
+        let mut worst = None;
         let mut faults = Faults::default();
         self.visit(sim, links, &mut |entry, process| {
             if entry.until.map_or(entry.from >= settled, |until| until >= since) {
-                silence = process.map(Silence::Stopped).or(silence).or(Some(Silence::Cut));
+                worst = worst.max(Some((entry.until.is_none(), process)));
                 faults.add(entry.fault.as_ref());
             }
         });
-        if let Some(silence) = silence {
-            return (silence, faults);
+        if let Some((_, process)) = worst {
+            return (process.map_or(Silence::Cut, Silence::Stopped), faults);
         }
         let (lost, faults) =
             self.losses(sim, &|flight| flight.arrives_at >= since && links(flight.message.from, flight.message.to));

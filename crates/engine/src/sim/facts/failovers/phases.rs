@@ -193,7 +193,7 @@ impl Facts<'_> {
             }
         }
         if let Some(stall) = failover.stalls.first().filter(|_| !counts_votes && !self.sim.has_service()) {
-            add(PhaseKind::FailedAttempt, 0, stall.began.at);
+            add(PhaseKind::Election, 0, stall.began.at);
         }
         spans
     }
