@@ -105,12 +105,14 @@ failover-silence-late = die nächste Nachricht kam zu spät
 failover-noticed = { $node } bemerkte es nach { $time }
 failover-went-first = { $node } begann nach { $time }
 failover-reacted = { $node } reagierte zuerst
+failover-carried-on = { $node } setzte die vorige Wahl fort
 failover-acted = { $node } wartete auf keinen Timeout
 failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hörte.
 failover-means-timeout =
-    { $has_connection ->
-        [true] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
-       *[false] Sein Timer lief ab, weil kein Heartbeat ihn zurücksetzte.
+    { $path ->
+        [connection] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
+        [ring] Der Ring überspringt einen stummen Knoten nur. Die Wahl begann erst, als der Timer von { $node } ohne Heartbeat ablief.
+       *[direct] Sein Timer lief ab, weil kein Heartbeat ihn zurücksetzte.
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
@@ -146,7 +148,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = Er sah, dass der Eintrag noch ihn nannte.
 failover-means-rebalance = Er prüft regelmäßig, ob der bevorzugte Leader führt.
-failover-means-electing = Eine Wahl aus der Zeit vor dem Fehler lief noch.
+failover-means-electing = Diese Wahl lief noch, also musste kein Knoten fehlende Heartbeats bemerken.
 failover-awaits-heartbeat = Mit dem nächsten Heartbeat erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->
@@ -361,7 +363,7 @@ failover-choice-synchronous = Er war der synchrone Standby.
 failover-choice-only-replica = Kein anderes Replikat bewarb sich.
 failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-Ahead-Log (WAL) als { $rival }.
 failover-choice-priority = Er hatte so viele Daten wie { $rival } und eine höhere failover_priority.
-failover-choice-first-of-equals = Kein Knoten, der ihm antwortete, hatte mehr Daten, und seine Anfrage nach dem Leader-Key kam zuerst an die Reihe.
+failover-choice-first-of-equals = Er hatte so viele Daten wie { $rivals }, und seine Anfrage nach dem Leader-Key kam zuerst an die Reihe.
 failover-choice-unstated = Er erklärte sich zum Leader.
 failover-choice-first-to-notice = Er fragte die Lease als Erster nach Ablauf seines eigenen Countdowns ab.
 failover-passed-over =
@@ -381,6 +383,7 @@ failover-absence =
         [down] ausgefallen
         [paused] pausiert
         [no_service] { $service } war unerreichbar
+        [lagging] im Rückstand
         [out_of_sync] nicht synchron
        *[cut_off] abgeschnitten
     })

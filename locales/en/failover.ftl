@@ -105,12 +105,14 @@ failover-silence-late = the next message came too late
 failover-noticed = { $node } noticed after { $time }
 failover-went-first = { $node } acted after { $time }
 failover-reacted = { $node } reacted first
+failover-carried-on = { $node } continued the previous election
 failover-acted = { $node } didn't wait for a timeout
 failover-means-first-timeout = Its timer ran out before it heard from a leader.
 failover-means-timeout =
-    { $has_connection ->
-        [true] The connection stayed open but silent, until its timer ran out.
-       *[false] Its timer ran out, because no heartbeat came to reset it.
+    { $path ->
+        [connection] The connection stayed open but silent, until its timer ran out.
+        [ring] The ring only skips a silent node, so no election began until { $node }'s timer ran out without a heartbeat.
+       *[direct] Its timer ran out, because no heartbeat came to reset it.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
@@ -146,7 +148,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = It found that the record still named it.
 failover-means-rebalance = It checks regularly whether the preferred leader leads.
-failover-means-electing = An election from before the fault was still going on.
+failover-means-electing = That election was still going on, so no node had to notice missing heartbeats.
 failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->
@@ -260,8 +262,8 @@ failover-obstacle-service-unreachable =
     } reach { $service }
 failover-obstacle-favorite =
     { $past ->
-        [true] the servers kept choosing { $node }, which couldn't
-       *[false] the servers keep choosing { $node }, which can't
+        [true] the servers kept choosing { $node }, which ranked highest but couldn't
+       *[false] the servers keep choosing { $node }, which ranks highest but can't
     } reach a quorum
 failover-obstacle-absent =
     { $past ->
@@ -324,7 +326,7 @@ failover-head-ordered = It was told to ask
 failover-head-faster = It reached the voters first
 failover-head-higher = It had the higher { $term_word }
 failover-head-only = It alone could reach enough voters
-failover-head-higher-id = It asked in the same round, where the higher ID breaks the tie
+failover-head-higher-id = It picked the same ballot number as its rival but had the higher ID
 failover-choice-votes = { $head }, and won once it had a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
@@ -361,7 +363,7 @@ failover-choice-synchronous = It was the synchronous standby.
 failover-choice-only-replica = No other replica competed.
 failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.
 failover-choice-priority = It had as much data as { $rival }, and a higher failover_priority.
-failover-choice-first-of-equals = It tied for the most data among those that answered, and its claim to the leader key was handled first.
+failover-choice-first-of-equals = It had as much data as { $rivals }, and its claim to the leader key was handled first.
 failover-choice-unstated = It declared itself the leader.
 failover-choice-first-to-notice = It was the first to check the lease after its own countdown had ended.
 failover-passed-over =
@@ -381,6 +383,7 @@ failover-absence =
         [down] down
         [paused] paused
         [no_service] cut off from { $service }
+        [lagging] lagging behind
         [out_of_sync] out of sync
        *[cut_off] cut off
     })
@@ -461,14 +464,14 @@ failover-phase =
         [timeout] Waiting for a timeout
         [startup] Starting up
         [service] Waiting for the service
-        [tick] Periodic expiry check
+        [tick] Periodic check
         [poll] Until its next check
         [blocked] Blocked
         [failed_attempt] Failed attempt
         [retry] Waiting to retry
         [notification] Watch notification
         [unanswered] Waiting for { $nodes }
-        [status] No status reply from { $nodes }
+        [status] No status from { $nodes }
         [finalization] Wait for late votes
         [synchronization] Syncing logs
         [announcement] First heartbeat

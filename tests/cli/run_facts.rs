@@ -63,7 +63,10 @@ fn a_stalled_zab_election_is_explained() {
     let cuts = [(2, 3), (2, 4), (2, 5), (3, 4), (3, 5), (4, 5)]
         .map(|(a, b)| format!("{{at: 2s, cut: {{from: {a}, to: {b}}}}}"));
     let text = text(&format!("{{algorithm: zab, until: 60s, script: [{}]}}", cuts.join(", ")));
-    assert_in_order(&text, &["keep choosing N5, which can't reach a quorum", "No leader", "from 2,000 ms to the end"]);
+    assert_in_order(
+        &text,
+        &["keep choosing N5, which ranks highest but can't reach a quorum", "No leader", "from 2,000 ms to the end"],
+    );
 }
 
 #[test]

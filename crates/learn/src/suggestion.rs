@@ -2,6 +2,7 @@
 
 use crate::stale_write::holds_stale_write;
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::facts::failovers::Obstacle;
 use conclave_engine::sim::{Fault, Flight, ProcessId, ResumeOrder, Simulation, Target, WorkerStage, WriteOutcome};
 use conclave_text::headline::{is_isolated_candidate, reachable_voters};
 
@@ -60,9 +61,10 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
     let leader = sim.leader();
     let was_tried = |predicate: fn(&Fault) -> bool| sim.history().actions.iter().any(|action| predicate(&action.fault));
     let has_workload = sim.has_workload();
+    let obstacle = sim.facts().latest_failover().and_then(|it| Some(it.current_stall()?.obstacle));
     let is_recovering = sim.history().actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
         && voters_up < voters.len()
-        && sim.facts().latest_failover().is_some_and(|it| it.current_stall().is_some());
+        && obstacle.is_some();
     let regions = &sim.labels().regions;
     let has_lost_service =
         sim.service_quorum().is_some_and(|quorum| !quorum.has_majority()) && crashed_service_region(sim).is_some();
@@ -74,6 +76,8 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
         _ if has_cut_link && needs_connectivity && !nodes().any(|node| is_up(&node) && is_connected(sim, node)) => {
             Suggestion::Heal
         }
+        // The nodes keep campaigning, but a cut link defeats every election.
+        _ if matches!(obstacle, Some(Obstacle::UnreachableFavorite(_) | Obstacle::Bypassed(_))) => Suggestion::Heal,
         _ if !sim.elects_leader() => {
             let is_proposing = |node| sim.inspect(node).acceptor.is_some_and(|acceptor| acceptor.wants.is_some());
             if nodes().any(is_proposing) { Suggestion::Watch } else { Suggestion::Duel }

@@ -184,3 +184,14 @@ fn a_restart_is_not_suggested_while_a_standby_can_take_over() {
     player.advance(2 * SECOND);
     assert_eq!(suggest_next(player.sim()), Suggestion::Watch);
 }
+
+#[test]
+fn healing_is_suggested_when_a_cut_link_defeats_every_election() {
+    for algorithm in ["zab", "ring"] {
+        let script = "[{at: 3s, cut: {from: 2, to: 3}}, {at: 3s, crash: 4}, {at: 3s, crash: 5}]";
+        let mut player =
+            conclave_test_support::scenario_run::open_document(&format!("algorithm: {algorithm}\nscript: {script}"));
+        player.advance(12 * SECOND);
+        assert_eq!(suggest_next(player.sim()), Suggestion::Heal, "{algorithm}");
+    }
+}

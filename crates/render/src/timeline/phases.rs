@@ -43,11 +43,16 @@ pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros,
     if period.until.is_none() || track_rem < MIN_TRACK_REM {
         knots.push((until, share + FAILOVER_SHARE));
     } else {
-        let needed: f64 = played.phases.iter().map(label_rem).sum();
+        // A phase is never narrower than a shorter one.
+        let min_rem = |phase: &Phase| {
+            let shorter = played.phases.iter().filter(|other| other.until - other.from <= phase.until - phase.from);
+            shorter.map(label_rem).fold(0.0, f64::max)
+        };
+        let needed: f64 = played.phases.iter().map(min_rem).sum();
         let share_per_rem = (1.0 / track_rem).min(MAX_LABEL_SHARE / needed);
         let spare = FAILOVER_SHARE - needed * share_per_rem;
         for phase in &played.phases {
-            share += label_rem(phase) * share_per_rem + spare * (phase.until - phase.from) as f64 / (until - from);
+            share += min_rem(phase) * share_per_rem + spare * (phase.until - phase.from) as f64 / (until - from);
             knots.push((phase.until as f64, share));
         }
     }
@@ -212,16 +217,15 @@ pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, l
         });
     }
     let text = t!("failover-not-to-scale").to_owned();
-    let right = layout.width - 2.0 * radius;
+    // The playback speed has the other end.
+    let right = text_width(scene, &text);
     taken.extend(visible_markers(scene).iter().map(|marker| marker.x));
     taken.push(layout.x(scene.sim.now() as f64));
-    if failover.ended.is_some()
-        && taken.iter().all(|&x| x - radius > right || x + radius < right - text_width(scene, &text))
-    {
+    if failover.ended.is_some() && taken.iter().all(|&x| x - radius > right) {
         list.text(Text {
             text,
-            at: (right, radius + 0.2 * size),
-            anchor: Anchor::End,
+            at: (0.0, radius + 0.2 * size),
+            anchor: Anchor::Start,
             size,
             bold: false,
             color: Color::Muted,

@@ -3,6 +3,7 @@
 mod board;
 mod election_pacer;
 mod exported_stage;
+mod failover_scale;
 mod figure;
 mod headline_consistency;
 mod hotspots;

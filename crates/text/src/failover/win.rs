@@ -76,7 +76,7 @@ impl Teller<'_> {
             Choice::OnlyReplica => t!("failover-choice-only-replica").into(),
             Choice::MostWal(rival, lead) => t!("failover-choice-most-wal", rival, lead = format_bytes(lead)),
             Choice::Priority(rival) => t!("failover-choice-priority", rival),
-            Choice::FirstOfEquals => t!("failover-choice-first-of-equals").into(),
+            Choice::FirstOfEquals { tied, .. } => t!("failover-choice-first-of-equals", rivals = format_node_set(tied)),
             Choice::Unstated => t!("failover-choice-unstated").into(),
         }
     }
@@ -99,6 +99,7 @@ impl Teller<'_> {
             (Absence::CutOff, "cut_off"),
             (Absence::NoService, "no_service"),
             (Absence::OutOfSync, "out_of_sync"),
+            (Absence::Lagging, "lagging"),
         ];
         let describe = |(absence, state)| {
             let nodes: NodeSet = win.absent.iter().filter(|it| it.1 == absence).map(|it| it.0).collect();

@@ -1,15 +1,16 @@
 //! How Bully and its variants choose a coordinator, for the account of a failover.
 
 use super::settings::BullySettings;
-use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal, highest_id};
-use crate::sim::{ProcessId, Role, Simulation, Value, field_by_id};
+use crate::sim::facts::Step;
+use crate::sim::facts::failovers::{
+    Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal, Wait, higher_ids, highest_id,
+};
+use crate::sim::{NodeSet, ProcessId, Role, Simulation, Value, field_by_id};
 
 pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
     let mut rules = FailoverRules {
         signal: |sim, step| step.is_timer(sim, "coordinator").then_some(Signal::Restarted),
-        wait: |sim, step, _, silent| {
-            step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
-        },
+        wait,
         choice: |sim, _, node| Some(Choice::by_id(sim, node)),
         obstacle: |sim, failover| lack_of_quorum(sim).or_else(|| absent_winner(sim, failover)),
         ..FailoverRules::without_votes(settings.silence_timeout, &["silence"])
@@ -20,6 +21,13 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
         rules.choice = |_, _, _| Some(Choice::Discovered);
     }
     rules
+}
+
+/// A challenge from before the failover has no record of its `silent` receivers, but it went to every higher ID.
+fn wait(sim: &dyn Simulation, step: &Step, _: &Failover, silent: NodeSet) -> Option<Wait> {
+    let node = step.process.filter(|_| step.is_timer(sim, "answer"))?;
+    let unreachable = higher_ids(sim, node) - sim.node(node).connected_nodes();
+    Some((PhaseKind::Unanswered(silent | unreachable), step.timer_set_at))
 }
 
 /// After an OK, a candidate waits for that node's Coordinator message. The lower candidates defer to it in turn.

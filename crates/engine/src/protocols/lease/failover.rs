@@ -69,12 +69,15 @@ fn may_compete(replica: &DatabaseReplica) -> bool {
 fn compare_replicas(promotion: &Promotion) -> Choice {
     let winner = promotion.winner;
     let rivals = promotion.others.iter().filter(|other| promotion.answered.contains(other.node) && may_compete(other));
-    match rivals.max_by_key(|rival| rival.rank()) {
+    match rivals.clone().max_by_key(|rival| rival.rank()) {
         _ if winner.is_synchronous => Choice::SynchronousStandby,
         None => Choice::OnlyReplica,
         Some(rival) if rival.lag > winner.lag => Choice::MostWal(rival.node, rival.lag - winner.lag),
         Some(rival) if rival.priority < winner.priority => Choice::Priority(rival.node),
-        Some(_) => Choice::FirstOfEquals,
+        Some(_) => Choice::FirstOfEquals {
+            tied: rivals.clone().filter(|rival| rival.lag <= winner.lag).map(|rival| rival.node).collect(),
+            lagging: rivals.filter(|rival| rival.lag > winner.lag).map(|rival| rival.node).collect(),
+        },
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::fault_log::FaultLog;
 use super::injected_faults::Faults;
-use super::{Failover, Mark, Phase, PhaseKind, Stall, highest_id};
+use super::{Failover, Mark, Phase, PhaseKind, Stall, higher_ids, highest_id};
 use crate::sim::facts::step::has_purpose;
 use crate::sim::network::message::Purpose;
 use crate::sim::{EventId, Flight, Micros, NodeSet, ProcessId, QuorumKind, Reason, Simulation, Term};
@@ -166,7 +166,7 @@ impl Failover {
         if lost.is_empty() {
             // The loss of the likely winner is enough to explain it.
             let best = highest_id(sim, sim.node(node).connected_nodes()).unwrap_or(node);
-            faults = log.separating(sim, node, &|peer| peer.is_node() && sim.labels().ids.is_higher(peer, best));
+            faults = log.separating(sim, node, &|peer| higher_ids(sim, best).contains(peer));
             if faults.all().iter().all(|fault| fault.mark <= began) {
                 faults = log.breaking(sim, &|_, _| true, began.at);
             }

@@ -25,6 +25,8 @@ pub enum Absence {
     NoService,
     /// It runs, but had left the in-sync replicas.
     OutOfSync,
+    /// It had less data than the winner.
+    Lagging,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -61,7 +63,11 @@ impl Win {
             Status::Up if is_cut_off(other) => {
                 Some(if sim.has_service() { Absence::NoService } else { Absence::CutOff })
             }
-            Status::Up => matches!(choice, Choice::Appointed(..)).then_some(Absence::OutOfSync),
+            Status::Up => match choice {
+                Choice::Appointed(..) => Some(Absence::OutOfSync),
+                Choice::FirstOfEquals { lagging, .. } => lagging.contains(other).then_some(Absence::Lagging),
+                _ => None,
+            },
         };
         // At time 0, the later nodes have yet to start.
         let others = rivals.nodes().filter(|&other| sim.now() > 0 && other != node && !is_with_old_leader(other));
@@ -108,8 +114,11 @@ pub enum Choice {
     MostWal(ProcessId, u64),
     /// It had as much WAL as the best rival, and a higher priority.
     Priority(ProcessId),
-    /// It tied with the best rival, and acquired the key first.
-    FirstOfEquals,
+    /// It had as much WAL as the `tied` replicas, and acquired the key first.
+    FirstOfEquals {
+        tied: NodeSet,
+        lagging: NodeSet,
+    },
     /// The algorithm gave no reason, or a disabled rule may have decided.
     Unstated,
 }
@@ -170,16 +179,20 @@ impl Choice {
             Choice::OnlyReplica => "only_replica",
             Choice::MostWal(..) => "most_wal",
             Choice::Priority(_) => "priority",
-            Choice::FirstOfEquals => "first_of_equals",
+            Choice::FirstOfEquals { .. } => "first_of_equals",
             Choice::Unstated => "unstated",
         }
     }
 
     pub(crate) fn by_id(sim: &dyn Simulation, node: ProcessId) -> Choice {
-        Choice::HighestId(sim.nodes_where(|other| sim.labels().ids.is_higher(other.id(), node)))
+        Choice::HighestId(higher_ids(sim, node))
     }
 }
 
 pub(crate) fn highest_id(sim: &dyn Simulation, nodes: NodeSet) -> Option<ProcessId> {
     nodes.nodes().reduce(|best, node| if sim.labels().ids.is_higher(node, best) { node } else { best })
+}
+
+pub(crate) fn higher_ids(sim: &dyn Simulation, node: ProcessId) -> NodeSet {
+    sim.nodes_where(|other| sim.labels().ids.is_higher(other.id(), node))
 }

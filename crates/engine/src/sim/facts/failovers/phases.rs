@@ -167,7 +167,12 @@ impl Facts<'_> {
         {
             add(PhaseKind::Poll, from + timeout, detection.mark.at);
         }
-        add(PhaseKind::Detection, 0, failover.detection.map_or(end, |detection| detection.mark.at));
+        let was_electing = failover.detection.is_some_and(|it| it.means == Means::AlreadyElecting);
+        add(
+            if was_electing { PhaseKind::Election } else { PhaseKind::Detection },
+            0,
+            failover.detection.map_or(end, |detection| detection.mark.at),
+        );
         if self.sim.has_service() && failover.detection.is_some_and(|it| matches!(it.means, Means::SteppedDown(_))) {
             add(PhaseKind::Service, 0, failover.attempts.first().map_or(end, |attempt| attempt.began.at));
         }

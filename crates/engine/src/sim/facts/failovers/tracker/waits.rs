@@ -20,7 +20,7 @@ impl FailoverTracker {
         let awaited = &mut self.awaited[sim.topology().slot(node)];
         if let Some((kind, from)) = (sim.failover_rules().wait)(sim, step, failover, *awaited)
             && kind != PhaseKind::Unanswered(NodeSet::default())
-            && failover.detection.is_some()
+            && (failover.detection.is_some() || news.winner.is_some())
             && takes_part(sim, node)
         {
             failover.add_wait(Phase { kind, from, until: sim.now() });
