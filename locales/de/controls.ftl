@@ -198,7 +198,7 @@ timeout-picker = Timeout
 timeout-detection = Timeout der Ausfallerkennung
 timeout-loss = Paketverlust
 timeout-note =
-    Ein kürzerer Timeout bemerkt Ausfälle früher, hält aber auch verlorene Pakete dafür. { $has_faults ->
+    Ein kürzerer Timeout bemerkt Ausfälle früher, löst aber mehr Fehlalarme aus. { $has_faults ->
         [true] Jede Änderung wiederholt deine Fehler beim jeweiligen Leader.
        *[false] Jede Änderung startet den Lauf neu.
     }

@@ -111,7 +111,7 @@ failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hö
 failover-means-timeout =
     { $path ->
         [connection] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
-        [ring] Der Ring überspringt einen stummen Knoten nur. Die Wahl begann erst, als der Timer von { $node } ohne Heartbeat ablief.
+        [ring] Sein Timer lief ohne Heartbeat ab. Bis dahin übersprang der Ring stumme Knoten nur.
        *[direct] Sein Timer lief ab, weil kein Heartbeat ihn zurücksetzte.
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
@@ -307,6 +307,7 @@ failover-obstacle-bypassed =
 ## Who won
 
 failover-won = { $node } gewann
+failover-won-first = { $node } gewann zuerst
 failover-won-term =
     { $service ->
         [queue] { $node } war als Nächster dran
@@ -374,8 +375,9 @@ failover-passed-over =
     }
 failover-absent-divided = kein anderer Knoten hätte gewinnen können
 failover-absent =
-    { $service ->
-        [partition] Nicht mehr auf dieser Liste: { $nodes }.
+    { $choice ->
+        [first_in_sync] Nicht mehr auf dieser Liste: { $nodes }.
+        [highest_id] Für ihn unerreichbar: { $nodes }.
        *[other] Nicht gegen ihn angetreten: { $nodes }.
     }
 failover-absence =

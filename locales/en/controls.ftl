@@ -209,7 +209,7 @@ timeout-picker = Timeout
 timeout-detection = Failure detection timeout
 timeout-loss = Packet loss
 timeout-note =
-    A shorter timeout detects a crash sooner, but late or lost heartbeats cause false alarms. { $has_faults ->
+    A shorter timeout detects a crash sooner, but causes more false alarms. { $has_faults ->
         [true] Each change replays your faults against whichever node then leads.
        *[false] Each change restarts the run.
     }

@@ -111,7 +111,7 @@ failover-means-first-timeout = Its timer ran out before it heard from a leader.
 failover-means-timeout =
     { $path ->
         [connection] The connection stayed open but silent, until its timer ran out.
-        [ring] The ring only skips a silent node, so no election began until { $node }'s timer ran out without a heartbeat.
+        [ring] Its timer ran out without a heartbeat. Until then, the ring only routed around silent nodes.
        *[direct] Its timer ran out, because no heartbeat came to reset it.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
@@ -148,7 +148,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = It found that the record still named it.
 failover-means-rebalance = It checks regularly whether the preferred leader leads.
-failover-means-electing = That election was still going on, so no node had to notice missing heartbeats.
+failover-means-electing = An election can outlast its first win, so no node had to notice missing heartbeats.
 failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->
@@ -307,6 +307,7 @@ failover-obstacle-bypassed =
 ## Who won
 
 failover-won = { $node } won
+failover-won-first = { $node } won first
 failover-won-term =
     { $service ->
         [queue] { $node } was next in the queue
@@ -374,8 +375,9 @@ failover-passed-over =
     }
 failover-absent-divided = no other node could have won
 failover-absent =
-    { $service ->
-        [partition] { $nodes } had dropped off that list.
+    { $choice ->
+        [first_in_sync] { $nodes } had dropped off that list.
+        [highest_id] It couldn't reach { $nodes }.
        *[other] { $nodes } couldn't compete.
     }
 failover-absence =

@@ -45,6 +45,8 @@ test("a shorter timeout replays the crash with a shorter wait, and Back restores
   await play.press("k");
   await play.timeoutButton.click();
   await expect(play.timeoutSlider).toBeFocused();
+  const menu = await page.locator(".timeout-menu").boundingBox();
+  expect(menu.y + menu.height).toBeLessThanOrEqual((await play.title.boundingBox()).y);
   const before = await play.timeoutSlider.getAttribute("aria-valuetext");
   await play.timeoutSlider.fill("2");
   await expect(play.failoverRows.nth(1)).toContainText(/noticed after [12]?\d\d ms/);

@@ -58,7 +58,7 @@ impl Teller<'_> {
         let timeout = format_duration(detection.means.timeout().unwrap_or(0));
         match detection.means {
             Means::Leaderless(_) => t!("failover-means-first-timeout").into(),
-            Means::Timeout(_) => t!("failover-means-timeout", node = detection.process, path = self.heartbeat_path()),
+            Means::Timeout(_) => t!("failover-means-timeout", path = self.heartbeat_path()),
             Means::ConnectionClosed(peer) => t!("failover-means-connection", peer),
             Means::Message(peer) => t!("failover-means-message", peer),
             Means::Rival(rival) => t!("failover-means-yielded", rival),

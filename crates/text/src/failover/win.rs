@@ -12,6 +12,7 @@ impl Teller<'_> {
         let node = win.node;
         let title = match (&win.choice, win.term) {
             (Choice::Recovered(_) | Choice::KeptSession, _) => t!("failover-kept", node),
+            _ if !self.failover.other_winners.is_empty() => t!("failover-won-first", node),
             (_, Some(term)) => t!("failover-won-term", node, term = self.words.term(term), service = self.service),
             (_, None) => t!("failover-won", node),
         };
@@ -110,7 +111,7 @@ impl Teller<'_> {
         if groups.is_empty() {
             String::new()
         } else {
-            t!("failover-absent", nodes = format_list(&groups), service = self.service)
+            t!("failover-absent", nodes = format_list(&groups), choice = win.choice.id())
         }
     }
 }

@@ -11,7 +11,7 @@ fn a_split_bully_election_blames_neither_winner() {
         let script = "at: 3s, crash: 4; at: 3s, cut: {from: 2, to: 3}; at: 3s, crash: 5";
         let mut player = play(&format!("bully, seed: {seed}"), script, 3);
         player.advance_until(2_000_000, &|sim| sim.facts().has_split_brain());
-        assert_tells(&player, &["N4 (down)", "couldn't compete", "so N2 and N3 each claimed the win."]);
+        assert_tells(&player, &["won first", "couldn't reach N4 (down)", "so N2 and N3 each claimed the win."]);
     }
 }
 

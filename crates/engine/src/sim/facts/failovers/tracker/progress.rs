@@ -114,9 +114,13 @@ impl FailoverTracker {
             return;
         }
         // No node has noticed this failure yet, so an election message goes back to an earlier one.
-        let is_leftover = has_no_ranking(sim) && matches!(detection.means, Means::Message(_));
-        let means = if is_leftover { Means::AlreadyElecting } else { detection.means };
-        failover.detection = Some(Detection { means, ..detection });
+        failover.detection = Some(match detection.means {
+            Means::Message(sender) if has_no_ranking(sim) => {
+                let process = if Some(sender) == failover.previous { detection.process } else { sender };
+                Detection { process, means: Means::AlreadyElecting, ..detection }
+            }
+            _ => detection,
+        });
         failover.discount_stalls(sim, detection);
         // Without quorums, one follower's timeout starts an election, so an earlier fault behind it counts too.
         if let Some(suspicion) = self.suspicions.held(detection.process, sim.now()).filter(|_| has_no_ranking(sim)) {
