@@ -148,7 +148,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = It found that the record still named it.
 failover-means-rebalance = It checks regularly whether the preferred leader leads.
-failover-means-electing = An election can outlast its first win, so no node had to notice missing heartbeats.
+failover-means-electing = That election was still going on, so no node had to notice missing heartbeats.
 failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->

@@ -1,7 +1,7 @@
 //! Faults that strike before every node has heard of the new leader.
 
 use super::helpers::{CLUSTERS, assert_tells, assert_well_formed, play, step_until};
-use conclave_engine::sim::{Fault, MILLISECOND, Target};
+use conclave_engine::sim::{Fault, MILLISECOND, Role, Target};
 use conclave_test_support::sweep;
 
 #[test]
@@ -69,5 +69,18 @@ fn an_election_that_outlasts_its_winner_waits_for_that_node_and_needs_no_detecti
         let facts = player.sim().facts();
         let ids: Vec<_> = facts.phases(&facts.failovers()[1]).iter().map(|phase| phase.kind.id()).collect();
         assert_eq!(ids, ["unanswered"], "seed {seed}");
+    }
+}
+
+#[test]
+fn the_node_that_continues_an_election_is_running_and_takes_part_in_it() {
+    for seed in 1..=20 {
+        for at in [5, 12, 19] {
+            let script = format!("at: {at}ms, crash: 1; at: {at}ms, crash: 5");
+            let mut player = play(&format!("bully, seed: {seed}"), &script, 0);
+            step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+            let node = player.sim().node(player.sim().facts().failovers()[1].detection.unwrap().process);
+            assert!(node.is_up() && node.role() != Role::Follower, "seed {seed}, at {at} ms: {}", node.id());
+        }
     }
 }

@@ -116,7 +116,9 @@ impl FailoverTracker {
         // No node has noticed this failure yet, so an election message goes back to an earlier one.
         failover.detection = Some(match detection.means {
             Means::Message(sender) if has_no_ranking(sim) => {
-                let process = if Some(sender) == failover.previous { detection.process } else { sender };
+                // The sender may have stopped or accepted a leader since. The receiver has then revived the election.
+                let is_campaigning = sim.node(sender).is_up() && sim.node(sender).role() == Role::Candidate;
+                let process = if is_campaigning { sender } else { detection.process };
                 Detection { process, means: Means::AlreadyElecting, ..detection }
             }
             _ => detection,
