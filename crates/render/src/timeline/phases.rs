@@ -217,7 +217,7 @@ pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, l
         });
     }
     let text = t!("failover-not-to-scale").to_owned();
-    // The playback speed has the other end.
+    // The playback speed indicator covers the right end of the track.
     let right = text_width(scene, &text);
     taken.extend(visible_markers(scene).iter().map(|marker| marker.x));
     taken.push(layout.x(scene.sim.now() as f64));

@@ -23,7 +23,7 @@ pub(super) fn rules(settings: &BullySettings) -> FailoverRules {
     rules
 }
 
-/// A challenge from before the failover has no record of its `silent` receivers, but it went to every higher ID.
+/// `silent` omits challenges sent before the failover began, so this adds the unreachable nodes with higher IDs.
 fn wait(sim: &dyn Simulation, step: &Step, _: &Failover, silent: NodeSet) -> Option<Wait> {
     let node = step.process.filter(|_| step.is_timer(sim, "answer"))?;
     let unreachable = higher_ids(sim, node) - sim.node(node).connected_nodes();

@@ -164,7 +164,7 @@ impl Failover {
             Defeat::LostMessages(lost.iter().map(|it| it.message.to).collect())
         };
         if lost.is_empty() {
-            // The loss of the likely winner is enough to explain it.
+            // Prefer the faults that made the likely winner unreachable.
             let best = highest_id(sim, sim.node(node).connected_nodes()).unwrap_or(node);
             faults = log.separating(sim, node, &|peer| higher_ids(sim, best).contains(peer));
             if faults.all().iter().all(|fault| fault.mark <= began) {

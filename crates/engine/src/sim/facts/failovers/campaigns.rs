@@ -14,7 +14,7 @@ const MAX_SEARCHED_FLIGHTS: usize = 1_024;
 
 impl Failover {
     /// Follows the candidacies of an algorithm that counts votes. A failover that `is_new` takes on those in progress,
-    /// and so does a repair that gives one a chance.
+    /// and an untracked candidacy is added when a repair makes a quorum reachable.
     pub(super) fn update_campaigns(
         &mut self,
         sim: &dyn Simulation,

@@ -180,7 +180,7 @@ impl FaultLog {
         since: Micros,
         settled: Micros,
     ) -> (Silence, Faults) {
-        // A break that still lasts explains more than a repaired one, and a stopped process more than a cut link.
+        // Prefer an ongoing fault to a repaired one, and then a stopped process to a cut link.
         let mut worst = None;
         let mut faults = Faults::default();
         self.visit(sim, links, &mut |entry, process| {

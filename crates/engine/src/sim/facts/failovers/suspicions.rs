@@ -10,7 +10,7 @@ use crate::sim::{EventKind, Fault, Micros, Note, ProcessId, Role, Simulation};
 /// The observation that an election goes back to.
 #[derive(Clone, Debug)]
 pub(super) struct Suspicion {
-    /// The leader that was suspected, which a node may not know to have been replaced.
+    /// The suspected leader, which may already have been replaced.
     pub leader: ProcessId,
     pub detection: Detection,
     pub cause: Cause,

@@ -110,7 +110,7 @@ impl FailoverTracker {
                 detection = news.detection;
             }
         }
-        // A node that has started or lost an earlier leader would have followed this one, had it heard from it.
+        // If the challenger never heard from the current leader, the cause is on the link between the two.
         let unaware = match cause.problem {
             Problem::Joined(node) if cause.faults.is_empty() => Some(node),
             Problem::Unheard(node, _) if suspicion.is_some_and(|it| it.leader != leader) => {
