@@ -105,14 +105,13 @@ failover-silence-late = die nächste Nachricht kam zu spät
 failover-noticed = { $node } bemerkte es nach { $time }
 failover-went-first = { $node } begann nach { $time }
 failover-reacted = { $node } reagierte zuerst
-failover-carried-on = { $node } setzte die vorige Wahl fort
+failover-continued = { $node } setzte die vorige Wahl fort
 failover-acted = { $node } wartete auf keinen Timeout
 failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hörte.
 failover-means-timeout =
-    { $path ->
-        [connection] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
-        [ring] Sein Timer lief ohne Heartbeat ab. Bis dahin übersprang der Ring stumme Knoten nur.
-       *[direct] Sein Timer lief ab, weil kein Heartbeat ihn zurücksetzte.
+    { $has_connection ->
+        [true] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
+       *[false] Sein Timer lief ab, weil kein Heartbeat ihn zurücksetzte.
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
@@ -246,10 +245,10 @@ failover-obstacle-no-valid-quorum =
     } die Stimmberechtigten, die seine Mitgliedschaft verlangt
 failover-obstacle-service-down =
     { $members ->
-        [1] { $service } bestimmt den Leader und { $past ->
+        [1] kein Dienst { $past ->
             [true] war
            *[false] ist
-        } nicht verfügbar
+        } mehr da, um den nächsten Leader zu bestimmen
        *[other] { $service } { $past ->
             [true] hatte
            *[false] hat
@@ -265,6 +264,11 @@ failover-obstacle-favorite =
         [true] stimmten
        *[false] stimmen
     } für { $node }, dem ein Quorum fehlt
+failover-obstacle-unconfirmed =
+    bei { $nodes } { $past ->
+        [true] kamen
+       *[false] kommen
+    } zu wenige Stimmen an, um die Wahl von { $node } zu bestätigen
 failover-obstacle-absent =
     die Knoten { $past ->
         [true] warteten

@@ -105,14 +105,13 @@ failover-silence-late = the next message came too late
 failover-noticed = { $node } noticed after { $time }
 failover-went-first = { $node } acted after { $time }
 failover-reacted = { $node } reacted first
-failover-carried-on = { $node } continued the previous election
+failover-continued = { $node } continued the previous election
 failover-acted = { $node } didn't wait for a timeout
 failover-means-first-timeout = Its timer ran out before it heard from a leader.
 failover-means-timeout =
-    { $path ->
-        [connection] The connection stayed open but silent, until its timer ran out.
-        [ring] Its timer ran out without a heartbeat. Until then, the ring only routed around silent nodes.
-       *[direct] Its timer ran out, because no heartbeat came to reset it.
+    { $has_connection ->
+        [true] The connection stayed open but silent, until its timer ran out.
+       *[false] Its timer ran out, because no heartbeat came to reset it.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
@@ -246,10 +245,10 @@ failover-obstacle-no-valid-quorum =
     } the voters that its membership requires
 failover-obstacle-service-down =
     { $members ->
-        [1] { $service }, which picks the leader, { $past ->
+        [1] no service { $past ->
             [true] was
            *[false] is
-        } unavailable
+        } left to pick the next leader
        *[other] { $service } { $past ->
             [true] had
            *[false] has
@@ -265,6 +264,11 @@ failover-obstacle-favorite =
         [true] the servers kept choosing { $node }, which ranked highest but couldn't
        *[false] the servers keep choosing { $node }, which ranks highest but can't
     } reach a quorum
+failover-obstacle-unconfirmed =
+    { $nodes } { $past ->
+        [true] couldn't
+       *[false] can't
+    } follow { $node }: each server must see a quorum of votes itself
 failover-obstacle-absent =
     { $past ->
         [true] the nodes that expected { $node } to lead were left waiting
@@ -331,7 +335,7 @@ failover-head-higher-id = It picked the same ballot number as its rival but had 
 failover-choice-votes = { $head }, and won once it had a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
-failover-choice-server-id = Among the servers it could reach, it tied for the newest log and had the highest ID.
+failover-choice-server-id = Among the servers it reached during the vote, it tied for the newest log and had the highest ID.
 failover-choice-highest-id =
     { $higher ->
         [0] It has the highest ID.

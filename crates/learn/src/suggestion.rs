@@ -77,7 +77,7 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
             Suggestion::Heal
         }
         // The nodes keep campaigning, but a cut link defeats every election.
-        _ if matches!(obstacle, Some(Obstacle::UnreachableFavorite(_) | Obstacle::Bypassed(_))) => Suggestion::Heal,
+        _ if obstacle.and_then(Obstacle::favorite).is_some() => Suggestion::Heal,
         _ if !sim.elects_leader() => {
             let is_proposing = |node| sim.inspect(node).acceptor.is_some_and(|acceptor| acceptor.wants.is_some());
             if nodes().any(is_proposing) { Suggestion::Watch } else { Suggestion::Duel }

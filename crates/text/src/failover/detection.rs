@@ -12,7 +12,7 @@ impl Teller<'_> {
         let detection = self.failover.detection?;
         let node = self.name(detection.process);
         let title = match detection.means {
-            Means::AlreadyElecting => t!("failover-carried-on", node),
+            Means::AlreadyElecting => t!("failover-continued", node),
             Means::Ordered | Means::Started | Means::Rebalance => t!("failover-acted", node),
             _ if detection.mark.at <= self.failover.began.at => t!("failover-reacted", node),
             _ if self.failover.previous.is_none() => {
@@ -41,24 +41,13 @@ impl Teller<'_> {
         })
     }
 
-    /// The catalogs' selector for how heartbeats reach a follower.
-    fn heartbeat_path(&self) -> &'static str {
-        if self.sim.uses_connections() {
-            "connection"
-        } else if self.sim.nodes().any(|node| self.sim.inspect(node.id()).ring.is_some()) {
-            "ring"
-        } else {
-            "direct"
-        }
-    }
-
     fn describe_means(&self, detection: Detection) -> String {
         let leader = self.old_leader();
         let service = self.service;
         let timeout = format_duration(detection.means.timeout().unwrap_or(0));
         match detection.means {
             Means::Leaderless(_) => t!("failover-means-first-timeout").into(),
-            Means::Timeout(_) => t!("failover-means-timeout", path = self.heartbeat_path()),
+            Means::Timeout(_) => t!("failover-means-timeout", has_connection = self.sim.uses_connections()),
             Means::ConnectionClosed(peer) => t!("failover-means-connection", peer),
             Means::Message(peer) => t!("failover-means-message", peer),
             Means::Rival(rival) => t!("failover-means-yielded", rival),

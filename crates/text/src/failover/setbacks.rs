@@ -169,6 +169,9 @@ impl Teller<'_> {
                 t!("failover-obstacle-service-unreachable", past, service = self.service_name())
             }
             Obstacle::UnreachableFavorite(node) => t!("failover-obstacle-favorite", past, node),
+            Obstacle::UnconfirmedFavorite { favorite, undecided } => {
+                t!("failover-obstacle-unconfirmed", past, node = favorite, nodes = format_node_set(undecided))
+            }
             Obstacle::AbsentWinner { winner, .. } => t!("failover-obstacle-absent", past, node = winner),
             Obstacle::Bypassed(node) => t!("failover-obstacle-bypassed", past, node),
             Obstacle::LockDelay(delay) => t!("failover-obstacle-lock-delay", delay = format_duration(delay)),

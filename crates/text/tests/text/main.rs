@@ -9,6 +9,7 @@ mod failover {
     mod services;
     mod unannounced_leaders;
     mod waits;
+    mod zab_votes;
 }
 mod glossary;
 mod headline;

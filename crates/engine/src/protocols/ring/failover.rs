@@ -2,17 +2,17 @@
 
 use super::process::RingTimer;
 use super::settings::{Direction, RingSettings};
-use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal, highest_id};
+use crate::sim::facts::Step;
+use crate::sim::facts::failovers::{Choice, Failover, FailoverRules, Obstacle, PhaseKind, Signal, Wait, highest_id};
 use crate::sim::protocol::Timer;
-use crate::sim::{ProcessId, Role, Simulation};
+use crate::sim::{NodeSet, ProcessId, Role, Simulation};
 
 pub(super) fn rules(settings: &RingSettings) -> FailoverRules {
     FailoverRules {
+        is_ring: true,
         is_active: |node| node.timer_due_at(RingTimer::Ack.number()).is_some(),
         signal: |sim, step| step.is_timer(sim, "election").then_some(Signal::Restarted),
-        wait: |sim, step, _, silent| {
-            step.is_timer(sim, "answer").then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
-        },
+        wait,
         choice: |sim, _, node| Some(Choice::by_id(sim, node)),
         obstacle: if settings.direction == Direction::Ascending {
             |sim, failover| obstacle(sim, failover, 1)
@@ -21,6 +21,13 @@ pub(super) fn rules(settings: &RingSettings) -> FailoverRules {
         },
         ..FailoverRules::without_votes(settings.leader_timeout.0, &["patience"])
     }
+}
+
+/// The nodes on the old leader's side also wait for answers, but to its heartbeats.
+fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, silent: NodeSet) -> Option<Wait> {
+    let node = sim.node(step.process.filter(|_| step.is_timer(sim, "answer"))?);
+    let is_electing = node.role() == Role::Candidate || node.known_leader() != failover.previous;
+    is_electing.then_some((PhaseKind::Unanswered(silent), step.timer_set_at))
 }
 
 /// A node's successor is `stride` slots ahead. Until an election has failed, a lower ID may still complete its round.

@@ -10,7 +10,7 @@ pub(super) fn rules(settings: &ZabSettings) -> FailoverRules {
         counts_votes: false,
         signal,
         wait,
-        obstacle: |sim, failover| unreachable_favorite(sim, failover).or_else(|| absent_winner(sim)),
+        obstacle: |sim, failover| hopeless_favorite(sim, failover).or_else(|| absent_winner(sim)),
         ..FailoverRules::voting(settings.sync_timeout(), &["tick_time"])
     }
 }
@@ -65,20 +65,30 @@ fn absent_winner(sim: &dyn Simulation) -> Option<Obstacle> {
     (!sim.nodes().any(has_quorum)).then_some(Obstacle::AbsentWinner { winner, waiting })
 }
 
-fn unreachable_favorite(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
+/// The votes converge on the server that ranks highest, even if no quorum can join it.
+fn hopeless_favorite(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
     if sim.network().cut_count == 0 {
         return None;
     }
     let able = sim.nodes_where(|node| sim.members().may_vote(node.id()) && node.reaches_quorum());
-    let is_hopeless = |&node: &ProcessId| !able.contains(node) && !(sim.node(node).connected_nodes() & able).is_empty();
-    // Each new round starts with other votes, but ends the same way unless a server settles on one that can win.
-    let is_unsettled = sim.nodes().all(|node| node.known_leader().is_none_or(|leader| !able.contains(leader)));
-    let earlier = match failover.current_stall().map(|stall| stall.obstacle) {
-        Some(Obstacle::UnreachableFavorite(favorite)) if is_unsettled => Some(favorite),
-        _ => None,
+    let vote_of = |node| sim.inspect(node).proposed_leader;
+    // Each server counts the votes itself, so it joins a winner only if it has heard from a quorum too.
+    let undecided = |favorite| -> NodeSet {
+        let has_decided = |node| vote_of(node).is_some_and(|vote| vote.binding && vote.candidate == favorite);
+        (sim.node(favorite).connected_nodes() - able).nodes().filter(|&node| !has_decided(node)).collect()
     };
-    let vote_of = |node| sim.inspect(node).proposed_leader.map(|vote| vote.candidate);
-    let current = vote_of(able.nodes().next()?).filter(|&vote| able.nodes().all(|node| vote_of(node) == Some(vote)));
-    let favorites = earlier.into_iter().chain(current).filter(is_hopeless);
-    favorites.max_by_key(|&node| sim.inspect(node).rank).map(Obstacle::UnreachableFavorite)
+    let can_lead =
+        |node| able.contains(node) && sim.is_quorum(node, sim.node(node).connected_nodes() - undecided(node));
+    let is_hopeless = |&node: &ProcessId| !can_lead(node) && !(sim.node(node).connected_nodes() & able).is_empty();
+    // Each new round starts with other votes, but ends the same way unless a server settles on one that can win.
+    let earlier = failover.current_stall().and_then(|stall| stall.obstacle.favorite());
+    let earlier = earlier.filter(|_| !sim.nodes().filter_map(Node::known_leader).any(can_lead));
+    let choice_of = |node| vote_of(node).map(|vote| vote.candidate);
+    let current = choice_of(able.nodes().next()?).filter(|&it| able.nodes().all(|node| choice_of(node) == Some(it)));
+    let favorite = earlier.into_iter().chain(current).filter(is_hopeless).max_by_key(|&node| sim.inspect(node).rank)?;
+    Some(if able.contains(favorite) {
+        Obstacle::UnconfirmedFavorite { favorite, undecided: undecided(favorite) }
+    } else {
+        Obstacle::UnreachableFavorite(favorite)
+    })
 }

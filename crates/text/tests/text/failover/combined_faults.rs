@@ -73,3 +73,51 @@ fn a_cut_that_lasts_explains_a_timeout_better_than_a_pause_that_has_ended() {
     let player = play("raft, first_leader: 1", script, 8);
     assert_eq!(player.sim().facts().failovers()[1].cause.problem, Problem::Unheard(n(2), Silence::Cut));
 }
+
+#[test]
+fn a_fault_on_a_node_that_is_already_out_of_reach_is_not_named() {
+    let script = "at: 2s, partition: [[1, 2, 3], [4, 5]]; at: 2s, crash: 2; at: 2s, cut: {from: 1, to: 2}";
+    assert_tells(&play("zab", script, 6), &["cut off N4 and N5 and crashed N2, so the largest"]);
+    let script = "at: 2s, partition: [[1, 2, 3], [4, 5]]; at: 2s, crash: 4; at: 2s, cut: {from: 1, to: 3}";
+    assert_tells(
+        &play("paxos, first_leader: 1", script, 3),
+        &["cut off N4 and N5 and cut the link between N1 and N3. N1 was left"],
+    );
+}
+
+#[test]
+fn a_node_that_the_ring_skips_begins_new_failovers_that_name_the_cut() {
+    for seed in 1..=6 {
+        for fault in ["crash", "pause", "isolate"] {
+            for (from, to) in [(1, 2), (2, 3), (4, 1)] {
+                let script = format!("at: 3s, {fault}: 5; at: 3s, cut: {{from: {from}, to: {to}}}");
+                let player = play(&format!("ring, seed: {seed}"), &script, 15);
+                let failovers = player.sim().facts().failovers();
+                let context = format!("seed {seed}, {script}");
+                assert!(failovers[1].ended.unwrap().at < 7 * SECOND && failovers.len() > 4, "{context}");
+                for failover in &failovers[2..] {
+                    assert_eq!(failover.cause.problem, Problem::Unheard(n(to), Silence::Cut), "{context}");
+                    assert_eq!(failover.cause.faults.all().len(), 1, "{context}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_repair_just_before_a_win_is_why_the_winner_yields() {
+    let script =
+        "at: 1484ms, partition: [[5, 3], [4, 2, 1]]; at: 2584ms, cut: {from: 2, to: 4}; at: 3562ms, heal: true";
+    assert_tells(
+        &play("ring, seed: 8", script, 9),
+        &["healed the network. Leaders N4 and N5 came into contact", "N5 won"],
+    );
+    let bully = play("bully, seed: 3", "at: 150ms, pause: 5; at: 526ms, resume: 5", 2);
+    assert_tells(&bully, &["resumed N5. Leaders N4 and N5 came into contact", "N5 won"]);
+}
+
+#[test]
+fn a_timeout_just_after_a_recovery_counts_as_the_detection() {
+    let script = "at: 1474ms, pause: 5; at: 1474ms, cut: {from: 3, to: 4}; at: 2224ms, resume: 5";
+    assert_tells(&play("ring, seed: 1", script, 4), &["N4 noticed", "Its timer ran out", "N5 won"]);
+}

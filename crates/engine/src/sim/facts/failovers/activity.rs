@@ -71,8 +71,7 @@ impl Facts<'_> {
         let sim = self.sim;
         let candidates = sim.nodes_where(|node| node.role() == Role::Candidate && can_compete(sim, node.id()));
         let has_active_candidate = candidates.nodes().map(|node| sim.node(node)).any(sim.failover_rules().is_active);
-        match candidates.nodes().find(|&node| failover.chosen.is_some() && sim.node(node).known_leader() == Some(node))
-        {
+        match synchronizing_node(sim).filter(|_| failover.chosen.is_some()) {
             Some(node) => Activity::Synchronization(node),
             None if has_active_candidate || has_candidacy_in_flight(sim) => Activity::SharedElection,
             None => Activity::Idle,
@@ -84,4 +83,12 @@ impl Facts<'_> {
 pub(super) fn has_candidacy_in_flight(sim: &dyn Simulation) -> bool {
     let mut messages = sim.messages_in_flight().map(|flight| flight.message);
     messages.any(|message| sim.node(message.to).is_up() && has_purpose(sim, message.kind, Purpose::Candidacy))
+}
+
+/// The candidate that has won a vote, once a quorum has joined it.
+pub(super) fn synchronizing_node(sim: &dyn Simulation) -> Option<ProcessId> {
+    sim.topology().nodes().find(|&winner| {
+        let joined = sim.nodes_where(|node| node.known_leader() == Some(winner)) & sim.node(winner).connected_nodes();
+        sim.node(winner).role() == Role::Candidate && joined.contains(winner) && sim.is_quorum(winner, joined)
+    })
 }

@@ -173,7 +173,8 @@ impl Failover {
             faults.0.retain(|fault| fault.mark > began);
         }
         let attempt = Attempt { defeat: Some((Mark::now(sim), defeat)), faults, ..Attempt::new(node, None, began) };
-        if !self.is_stalled(&attempt) {
+        // A ring's election is over once its last message is gone, long before a node times out.
+        if sim.failover_rules().is_ring && !self.is_stalled(&attempt) {
             self.add_wait(Phase { kind: PhaseKind::Retry, from: idle_since.max(began.at), until: sim.now() });
         }
         self.add_attempt(attempt);

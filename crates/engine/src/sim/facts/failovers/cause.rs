@@ -1,6 +1,6 @@
 //! What went wrong with a leader, and which faults did it.
 
-use super::fault_log::FaultLog;
+use super::fault_log::{FaultLog, between};
 use super::injected_faults::Faults;
 use crate::sim::facts::StepDownCause;
 use crate::sim::{Node, NodeSet, ProcessId, Simulation};
@@ -153,7 +153,11 @@ impl Cause {
             Problem::NoQuorum { .. } => needed_to_break_quorum(sim, log, leader),
             Problem::NoService => log.separating(sim, leader, &|peer| !peer.is_node()),
             Problem::CutOff(nodes) => log.separating(sim, leader, &|peer| nodes.contains(peer)),
-            Problem::Rival(_) => Faults::default(),
+            Problem::Rival(_) if log.current.is_some() => Faults::default(),
+            Problem::Rival(rival) => {
+                let links = between(leader, rival);
+                Faults::of(log.repairing(sim, &links, 0).all().last())
+            }
             _ => log.breaking(sim, &|from, to| from == leader && to == leader, sim.now()),
         };
         faults.add(log.current.as_ref());
@@ -184,8 +188,8 @@ fn already_silencing(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId) ->
 fn needed_to_break_quorum(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId) -> Faults {
     let members = sim.members_of(leader);
     let mut remaining = members.voters | members.outgoing_voters;
-    let by_voter: Vec<_> =
-        remaining.nodes().map(|voter| (voter, log.separating(sim, leader, &|peer| peer == voter))).collect();
+    let faults_on = |voter| log.breaking(sim, &between(leader, voter), sim.now());
+    let by_voter: Vec<_> = remaining.nodes().map(|voter| (voter, faults_on(voter))).collect();
     let mut needed = Faults::default();
     for fault in log.separating(sim, leader, &|peer| members.may_vote(peer)).all().iter().rev() {
         if !sim.is_quorum(leader, remaining) {

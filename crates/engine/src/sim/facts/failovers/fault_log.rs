@@ -4,7 +4,7 @@ use super::Silence;
 use super::injected_faults::{Faults, InjectedFault, injected};
 use crate::sim::facts::Step;
 use crate::sim::{
-    Action, Fault, Flight, FlightState, LossReason, MessageSelector, Micros, NetworkConfig, Node, ProcessId,
+    Action, Fault, Flight, FlightState, LossReason, MessageSelector, Micros, NetworkConfig, Node, NodeSet, ProcessId,
     SettingScope, Simulation, Status, Target, Value,
 };
 use std::sync::Arc;
@@ -25,6 +25,11 @@ struct Break {
 
 /// Selects directed links. A process counts as the link to itself.
 pub(super) type Links<'a> = &'a dyn Fn(ProcessId, ProcessId) -> bool;
+
+/// Both directions of a link, and the processes at its ends.
+pub(super) fn between(a: ProcessId, b: ProcessId) -> impl Fn(ProcessId, ProcessId) -> bool {
+    move |from, to| [a, b].contains(&from) && [a, b].contains(&to)
+}
 
 /// Checkpoints share the lists until they change.
 #[derive(Clone, Debug, Default)]
@@ -118,7 +123,7 @@ impl FaultLog {
         repairs
     }
 
-    /// The faults that keep `process` from the `peers`. The latest one alone stands for each peer.
+    /// The faults that keep `process` from the `peers`. One fault stands for each peer.
     pub(super) fn separating(
         &self,
         sim: &dyn Simulation,
@@ -126,22 +131,45 @@ impl FaultLog {
         peers: &dyn Fn(ProcessId) -> bool,
     ) -> Faults {
         let mut faults = Faults::default();
-        for peer in sim.topology().processes().filter(|&peer| peer != process && peers(peer)) {
-            let links = |from, to| [(process, peer), (peer, process), (peer, peer)].contains(&(from, to));
-            faults.add(self.breaking(sim, &links, sim.now()).0.last());
+        // Start with the faults that have no alternative, because they may cover the other peers too.
+        for is_first_pass in [true, false] {
+            for peer in sim.topology().processes().filter(|&peer| peer != process && peers(peer)) {
+                let stop = self.breaking(sim, &|from, to| from == peer && to == peer, sim.now());
+                let cuts =
+                    self.breaking(sim, &|from, to| [(process, peer), (peer, process)].contains(&(from, to)), sim.now());
+                let is_covered = cuts.0.iter().any(|cut| faults.0.iter().any(|named| named.mark == cut.mark));
+                if !is_covered && (!is_first_pass || stop.is_empty() || cuts.is_empty()) {
+                    faults.add(stop.0.last().or(cuts.0.last()));
+                }
+            }
+        }
+        faults
+    }
+
+    /// The faults that keep any of the `nodes` from another node.
+    pub(super) fn isolating(&self, sim: &dyn Simulation, nodes: NodeSet) -> Faults {
+        let mut faults = Faults::default();
+        for node in nodes.nodes() {
+            faults.merge(&self.separating(sim, node, &ProcessId::is_node));
         }
         faults
     }
 
     /// The cut links between neighbors on a ring that have kept `leader`'s latest heartbeats from going around.
     pub(super) fn breaking_ring(&self, sim: &dyn Simulation, leader: ProcessId) -> Faults {
-        let ring: Vec<ProcessId> = (sim.nodes_where(Node::is_up) | leader.into()).nodes().collect();
-        let is_ring = ring.iter().any(|&node| sim.inspect(node).ring.is_some());
-        let since = sim.now().saturating_sub(sim.failover_rules().timeout);
-        let follows = |from, to| {
-            ring.iter().position(|&node| node == from).is_some_and(|index| ring[(index + 1) % ring.len()] == to)
+        if !sim.failover_rules().is_ring {
+            return Faults::default();
+        }
+        // Each side of a partition forms a ring of its own.
+        let near = sim.node(leader).connected_nodes();
+        let own_side = sim.nodes_where(|node| !(node.connected_nodes() & near).is_empty());
+        let rings = [sim.nodes_where(Node::is_up) | leader.into(), own_side];
+        let follows = |from: ProcessId, to| {
+            let next = |ring: &NodeSet| ring.nodes().find(|&node| node > from).or(ring.nodes().next());
+            rings.iter().any(|ring| from.is_node() && ring.contains(from) && next(ring) == Some(to))
         };
-        let mut faults = self.breaking(sim, &|from, to| is_ring && (follows(from, to) || follows(to, from)), since);
+        let since = sim.now().saturating_sub(sim.failover_rules().timeout);
+        let mut faults = self.breaking(sim, &|from, to| follows(from, to) || follows(to, from), since);
         faults.0.retain(|fault| fault.cuts_one_link());
         faults
     }

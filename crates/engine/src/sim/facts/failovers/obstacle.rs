@@ -39,6 +39,11 @@ pub enum Obstacle {
     ServiceUnreachable,
     /// The servers that could win all vote for this one, which can't reach a quorum.
     UnreachableFavorite(ProcessId),
+    /// The `favorite` needs the `undecided` servers to join it, but each of them hears too few votes to know that it won.
+    UnconfirmedFavorite {
+        favorite: ProcessId,
+        undecided: NodeSet,
+    },
     /// The election has settled on `winner`, which can't answer. The `waiting` nodes must time out before the next one.
     AbsentWinner {
         winner: ProcessId,
@@ -72,6 +77,7 @@ impl Obstacle {
             Obstacle::ServiceDown { .. } => "service_down",
             Obstacle::ServiceUnreachable => "service_unreachable",
             Obstacle::UnreachableFavorite(_) => "unreachable_favorite",
+            Obstacle::UnconfirmedFavorite { .. } => "unconfirmed_favorite",
             Obstacle::AbsentWinner { .. } => "absent_winner",
             Obstacle::Bypassed(_) => "bypassed",
             Obstacle::LockDelay(_) => "lock_delay",
@@ -83,6 +89,16 @@ impl Obstacle {
             Obstacle::Excluded(_, Exclusion::NoData) => "no_data",
             Obstacle::Excluded(_, Exclusion::NotInFailsafeList) => "unlisted",
             Obstacle::Yields { .. } => "yields",
+        }
+    }
+
+    /// The node that every round of the election prefers, if a cut link keeps it from leading.
+    pub fn favorite(self) -> Option<ProcessId> {
+        match self {
+            Obstacle::UnreachableFavorite(favorite)
+            | Obstacle::UnconfirmedFavorite { favorite, .. }
+            | Obstacle::Bypassed(favorite) => Some(favorite),
+            _ => None,
         }
     }
 
@@ -111,7 +127,7 @@ impl Obstacle {
             Obstacle::NoQuorum { node, needed, .. } => {
                 // Another group may be large enough, and lack a quorum only because some of its nodes have stopped.
                 let group = |from| sim.nodes_where(|to| to.id() == from || sim.network().is_linked(from, to.id()));
-                let mut faults = log.separating(sim, node, &ProcessId::is_node);
+                let mut faults = log.isolating(sim, sim.node(node).connected_nodes());
                 faults.merge(&log.breaking(
                     sim,
                     &|from, to| from == to && from.is_node() && group(from).len() >= needed,
@@ -120,6 +136,7 @@ impl Obstacle {
                 faults
             }
             Obstacle::UnreachableFavorite(node) => log.separating(sim, node, &ProcessId::is_node),
+            Obstacle::UnconfirmedFavorite { undecided, .. } => log.isolating(sim, undecided),
             Obstacle::AbsentWinner { winner, waiting } => {
                 log.separating(sim, waiting.nodes().next()?, &|peer| peer == winner)
             }

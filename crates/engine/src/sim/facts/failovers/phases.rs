@@ -1,5 +1,6 @@
 //! Where the time of a failover went.
 
+use super::activity::synchronizing_node;
 use super::{Failover, Mark, Means, Obstacle};
 use crate::sim::facts::Facts;
 use crate::sim::{Micros, NodeSet, sort_by_key};
@@ -176,7 +177,11 @@ impl Facts<'_> {
         if self.sim.has_service() && failover.detection.is_some_and(|it| matches!(it.means, Means::SteppedDown(_))) {
             add(PhaseKind::Service, 0, failover.attempts.first().map_or(end, |attempt| attempt.began.at));
         }
-        add(PhaseKind::Synchronization, failover.chosen.map_or(end, |mark| mark.at), end);
+        if let Some(chosen) =
+            failover.chosen.filter(|_| failover.win.is_some() || synchronizing_node(self.sim).is_some())
+        {
+            add(PhaseKind::Synchronization, chosen.at, end);
+        }
         add(PhaseKind::Announcement, failover.win.as_ref().map_or(end, |win| win.mark.at), end);
         let counts_votes = failover.attempts.iter().any(|attempt| attempt.asks_for.is_some());
         let start = if counts_votes {

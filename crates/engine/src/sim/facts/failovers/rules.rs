@@ -17,6 +17,8 @@ pub struct FailoverRules {
     pub(crate) counts_votes: bool,
     /// Whether the service looks for expired sessions only periodically.
     pub(crate) expires_on_ticks: bool,
+    /// Whether heartbeats and elections pass from node to node, so that one break can stop them.
+    pub(crate) is_ring: bool,
     /// Whether this candidate keeps a shared election going. Otherwise, it only waits for the result.
     pub(crate) is_active: fn(Node) -> bool,
     /// What the step means for a failover, beyond the changes of role that every protocol reports.
@@ -45,6 +47,7 @@ impl FailoverRules {
             commits_alone: false,
             counts_votes: true,
             expires_on_ticks: false,
+            is_ring: false,
             is_active: |_| true,
             signal: |_, _| None,
             dismissal: |_, _, _| None,

@@ -1,6 +1,6 @@
 //! Traces each election back to the node that first suspected the leader, and to its reason.
 
-use super::fault_log::FaultLog;
+use super::fault_log::{FaultLog, between};
 use super::injected_faults::Faults;
 use super::{Cause, Detection, Mark, Means, Problem, Silence};
 use crate::sim::cluster::term_and_role::RoleState;
@@ -30,7 +30,8 @@ impl Suspicion {
         };
         let has_same_faults = !self.cause.faults.is_empty() && self.cause.faults.without(&old.cause.faults).is_empty();
         if is_explained(old) {
-            is_explained(self) && !has_same_faults && self.detection.mark > old.detection.mark
+            let is_repetition = has_same_faults && self.leader == old.leader;
+            is_explained(self) && !is_repetition && self.detection.mark > old.detection.mark
         } else {
             is_explained(self) || self.detection.means.timeout().is_some() && old.detection.means.timeout().is_some()
         }
@@ -127,7 +128,7 @@ pub(super) fn find_cause(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId
         }
         Means::Rebalance => (Problem::NotPreferred, Faults::default()),
         Means::Rival(rival) | Means::LowerRival(rival) => {
-            let links = |from, to| [from, to].iter().all(|end| [rival, process].contains(end));
+            let links = between(rival, process);
             let repairs = log.repairing(sim, &links, since);
             (Problem::Rival(rival), if repairs.is_empty() { log.silence(sim, &links, since, 0).1 } else { repairs })
         }
@@ -167,9 +168,14 @@ pub(super) fn find_cause(sim: &dyn Simulation, log: &FaultLog, leader: ProcessId
             let direct =
                 |from, to| is_end(from) && is_end(to) && ((from, to) != (process, leader) || sim.uses_connections());
             let mut found = log.silence(sim, &direct, waited_since, 0);
-            if found.0 == Silence::Late && sim.inspect(process).ring.is_some() {
+            if found.0 == Silence::Late && sim.failover_rules().is_ring {
                 // Heartbeats pass through every node, and a detour around a break outlasts its repair.
                 found = log.silence(sim, &|_, _| true, since.min(waited_since), since);
+                // A cut between running neighbors makes the ring skip a node for as long as it lasts.
+                let cuts = log.breaking_ring(sim, leader);
+                if !cuts.is_empty() {
+                    found = (Silence::Cut, cuts);
+                }
             }
             (Problem::Unheard(process, found.0), found.1)
         }

@@ -1,5 +1,6 @@
 //! Decides after each step whether a failover begins, advances or ends.
 
+mod aftermath;
 mod onset;
 mod progress;
 mod waits;
@@ -48,6 +49,7 @@ struct News {
     detection: Option<Detection>,
     winner: Option<ProcessId>,
     passes_turn: bool,
+    chooses: bool,
     restarts: bool,
     /// Whether no failover was open before.
     begins: bool,
@@ -135,6 +137,7 @@ impl FailoverTracker {
             detection: self.suspicions.observed,
             winner: sim.facts().last_elected().filter(|_| has_winner),
             passes_turn: false,
+            chooses: false,
             restarts: false,
             begins: false,
             is_outage: is_outage && sim.has_node_quorums() && !self.has_silent_followers,
@@ -155,6 +158,7 @@ impl FailoverTracker {
             Some(Signal::Detected(own)) => means = Some(own),
             Some(Signal::Chose(node, choice, own)) => {
                 self.choice = Some((node, choice));
+                news.chooses = true;
                 means = own;
             }
             Some(Signal::Restarted) => news.restarts = true,

@@ -1,9 +1,10 @@
 //! Begins a failover when a leader is lost.
 
 use super::{FailoverTracker, News, has_no_ranking};
+use crate::sim::facts::failovers::fault_log::between;
 use crate::sim::facts::failovers::injected_faults::Faults;
 use crate::sim::facts::failovers::suspicions::find_cause;
-use crate::sim::facts::failovers::{Cause, Detection, Failover, Means, OtherWinner, Problem, Silence};
+use crate::sim::facts::failovers::{Cause, Detection, Failover, Means, Problem, Silence};
 use crate::sim::facts::{Step, StepDownCause};
 use crate::sim::{CoordinationState, NodeSet, ProcessId, Role, Simulation};
 use std::sync::Arc;
@@ -37,56 +38,23 @@ impl FailoverTracker {
         if problem.is_none() && self.continues_last(sim, step, news, leader) {
             return;
         }
-        let mut failover = match problem {
+        // A node can win while it is already in contact with the rival to which it later yields.
+        let rival = sim
+            .node(leader)
+            .known_leader()
+            .filter(|&it| has_no_ranking(sim) && it != leader && sim.node(it).is_leader() && news.winner.is_none());
+        let mut failover = match problem.or(rival.map(Problem::Rival)) {
             Some(problem) => Failover::new(sim, Some(leader), Cause::of(sim, &self.log, leader, problem)),
             None => self.depose_healthy(sim, step, news, leader),
         };
-        failover.cause.faults.merge(&self.log.breaking_ring(sim, leader));
+        if !failover.is_reunion() {
+            failover.cause.faults.merge(&self.log.breaking_ring(sim, leader));
+        }
         self.restarted = NodeSet::default();
         if let Some(CoordinationState::Queue { owners, .. }) = sim.service_record() {
             self.queue = owners;
         }
         self.list.push(Arc::new(failover));
-    }
-
-    /// Whether the loss of a healthy `leader` still belongs to the last failover, which this then reopens if necessary.
-    fn continues_last(&mut self, sim: &dyn Simulation, step: &Step, news: &News, leader: ProcessId) -> bool {
-        let Some(last) = self.list.last_mut() else { return false };
-        let ended_at = last.period().until;
-        if has_no_ranking(sim) && last.winner() != Some(leader) && sim.node(leader).known_leader() == last.winner() {
-            self.incumbents.retain(|&(other, _)| other != leader);
-            return true;
-        }
-        let is_straggler =
-            step.delivery.is_some_and(|flight| Some(flight.sent_at) <= ended_at) && news.winner.is_none();
-        // A node that timed out before a repair or a rival's win can depose the leader just after it.
-        let is_aftermath = ended_at
-            .is_some_and(|at| at >= sim.facts().last_fault_at() && sim.now() <= at + 2 * sim.failover_rules().timeout);
-        let suspicion = step.process.and_then(|node| self.suspicions.held(node, sim.now()));
-        let is_same_race = ended_at == Some(sim.now())
-            || suspicion.is_some_and(|it| Some(it.detection.mark) <= last.ended)
-            || has_no_ranking(sim) && news.winner.is_some_and(|node| sim.network().is_cut(leader, node));
-        if let Some(node) = news.winner.filter(|&node| {
-            has_no_ranking(sim) && node != leader && is_aftermath && is_same_race && !last.is_recovery()
-        }) {
-            let faults = self.log.separating(sim, node, &|peer| peer == leader);
-            Arc::make_mut(last).other_winners.push(OtherWinner { node, faults });
-            self.incumbents.insert(0, (node, Problem::of(sim, node)));
-            return true;
-        }
-        // The announcement was still on its way when another node gave up on the previous leader.
-        let is_late_suspicion = has_no_ranking(sim)
-            && suspicion.is_some_and(|it| {
-                it.leader != leader
-                    && Some(it.leader) == last.previous
-                    && !sim.network().is_cut(leader, it.detection.process)
-            });
-        let continues = is_aftermath && (last.is_recovery() || is_late_suspicion || news.is_outage && is_same_race)
-            || has_no_ranking(sim) && is_straggler && last.is_reunion();
-        if continues {
-            Arc::make_mut(last).reopen(sim);
-        }
-        continues
     }
 
     /// Begins the failover of a `leader` that runs and is connected.
@@ -119,9 +87,17 @@ impl FailoverTracker {
             _ => None,
         };
         if let Some(node) = unaware {
-            let (silence, faults) =
-                self.log.silence(sim, &|from, to| [from, to].iter().all(|end| [leader, node].contains(end)), 0, 0);
+            let (silence, faults) = self.log.silence(sim, &between(leader, node), 0, 0);
             cause = Cause { problem: Problem::Unheard(node, silence), faults };
+        }
+        // A node that the ring skips misses the result of each election, so its own reason is out of date.
+        let cuts = self.log.breaking_ring(sim, leader);
+        let last_end = self.list.last().and_then(|last| last.ended);
+        if let Problem::Unheard(node, _) = cause.problem
+            && !cuts.is_empty()
+            && suspicion.is_some_and(|it| it.leader != leader || Some(it.detection.mark) <= last_end)
+        {
+            cause = Cause { problem: Problem::Unheard(node, Silence::Cut), faults: cuts };
         }
         if let Some(order) = self
             .order
@@ -145,7 +121,7 @@ impl FailoverTracker {
         failover.detection = detection;
         // Without a quorum, a rival wins before the old leader is affected. Its election is part of the failover.
         if let Some(detection) = detection.filter(|_| news.winner.is_some() && !sim.has_node_quorums()) {
-            failover.began = detection.mark.max(self.list.last().and_then(|last| last.ended).unwrap_or_default());
+            failover.began = detection.mark.max(last_end.unwrap_or_default());
         }
         failover
     }

@@ -49,8 +49,8 @@ impl FailoverTracker {
             self.restarted.insert(node);
         }
         self.update_waits(failover, sim, step, news);
-        if self.choice.is_some() && !sim.has_service() {
-            failover.chosen.get_or_insert(Mark::now(sim));
+        if news.chooses && !sim.has_service() {
+            failover.chosen = Some(Mark::now(sim));
         }
         let Some(node) = news.winner.or_else(|| self.find_survivor(failover, sim, news)) else { return };
         failover.end_stall(sim, &self.log);
@@ -75,9 +75,7 @@ impl FailoverTracker {
         let mut win = Win::new(sim, node, choice.unwrap_or(Choice::Unstated), failover.previous);
         win.absent.retain(|&(other, _)| !(behind | defeated).contains(other));
         if let Choice::Votes { head: Head::Only, voters, .. } = win.choice {
-            for voter in voters.nodes() {
-                win.faults.merge(&self.log.separating(sim, voter, &ProcessId::is_node));
-            }
+            win.faults.merge(&self.log.isolating(sim, voters));
         }
         failover.win = Some(win);
     }
