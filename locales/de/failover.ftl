@@ -111,7 +111,7 @@ failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hö
 failover-means-timeout =
     { $has_connection ->
         [true] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
-       *[false] Sein Timer lief ab, weil kein Heartbeat ihn zurücksetzte.
+       *[false] Sein Timer lief ab, gerechnet ab dem letzten Heartbeat, der ihn erreichte.
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
@@ -134,9 +134,13 @@ failover-means-old-session =
     }
 failover-means-lapsed = { $node } zählte { $timeout } herunter und wartete dann auf seine nächste Abfrage.
 failover-countdown =
-    { $is_earlier ->
-        [true] Die letzte Erneuerung kam { $time } vor dem Fehler an.
-       *[false] Erst { $time } nach dem Fehler sah { $node } die letzte Erneuerung.
+    { $service ->
+        [lock] Die letzte Erneuerung
+        [database] Die letzte Erneuerung
+       *[other] Der letzte Heartbeat
+    } { $is_earlier ->
+        [true] kam { $time } vor dem Fehler an.
+       *[false] kam erst { $time } nach dem Fehler an, wie { $node } feststellte.
     }
 failover-countdown-restarted = die Frist begann nach { $time } neu
 failover-means-vacant =
@@ -456,6 +460,7 @@ failover-phase-short =
         [announcement] Heartbeat
         [still_leading] Noch aktiv
         [unanswered] Stille
+        [notification] Watch
         [blocked] Blockiert
         [failed_attempt] Vergeblich
         [election] Wahl
@@ -470,7 +475,7 @@ failover-phase =
         [timeout] Warten auf Timeout
         [startup] Start
         [service] Warten auf den Dienst
-        [tick] Periodische Prüfung
+        [tick] Prüfen und Löschen
         [poll] Bis zur nächsten Abfrage
         [blocked] Blockiert
         [failed_attempt] Fehlversuch

@@ -111,7 +111,7 @@ failover-means-first-timeout = Its timer ran out before it heard from a leader.
 failover-means-timeout =
     { $has_connection ->
         [true] The connection stayed open but silent, until its timer ran out.
-       *[false] Its timer ran out, because no heartbeat came to reset it.
+       *[false] Its timer ran out, counting from the last heartbeat that reached it.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
@@ -134,10 +134,14 @@ failover-means-old-session =
     }
 failover-means-lapsed = { $node } counted down { $timeout }, and then waited for its next check of the lease.
 failover-countdown =
-    { $is_earlier ->
-        [true] The last renewal was seen { $time } before the fault.
-       *[false] The last renewal didn't reach { $node } until { $time } after the fault.
-    }
+    The last { $service ->
+        [lock] renewal
+        [database] renewal
+       *[other] heartbeat
+    } { $is_earlier ->
+        [true] was seen { $time } before
+       *[false] didn't reach { $node } until { $time } after
+    } the fault.
 failover-countdown-restarted = the countdown started over { $time } into the failover
 failover-means-vacant =
     { $service ->
@@ -331,7 +335,7 @@ failover-head-ordered = It was told to ask
 failover-head-faster = It reached the voters first
 failover-head-higher = It had the higher { $term_word }
 failover-head-only = It alone could reach enough voters
-failover-head-higher-id = It picked the same ballot number as its rival but had the higher ID
+failover-head-higher-id = It had the higher ballot (same number, higher ID)
 failover-choice-votes = { $head }, and won once it had a majority: { $count } of { $total } { $unit }.
 failover-choice-epoch = Its history was the newest: epoch { $own }, against { $rival }'s { $other }.
 failover-choice-zxid = Its last transaction was the newest: zxid { $own }, against { $rival }'s { $other }.
@@ -345,7 +349,7 @@ failover-choice-discovered = It ranked highest among the nodes that answered a r
 failover-choice-standby = It was first in line, and appointed itself without asking any other node.
 failover-choice-queue =
     { $was_notified ->
-        [true] A watch told it that the znode ahead was gone, so its own znode (#{ $sequence }) was first.
+        [true] A watch told it that the znode ahead was gone, so its own znode was first.
        *[false] Its znode had the lowest sequence number ({ $sequence }).
     }
 failover-choice-kept-session = It reconnected before its session expired.
@@ -418,7 +422,7 @@ failover-cost-split-brain = More than one leader can write.
 failover-cost-outage =
     { $has_quorums ->
         [true] No write could commit for { $time }.
-       *[false] No leader worked for { $time }.
+       *[false] The cluster was leaderless for { $time }.
     }
 failover-cost-no-outage = There was no outage.
 failover-cost-overwritten =
@@ -447,7 +451,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
 failover-cost-other-winners = { $nodes } each claimed the win
-failover-cost-late-outage = No leader worked for { $time } after the old one stopped.
+failover-cost-late-outage = The cluster was leaderless for { $time } after the old leader stopped.
 
 ## Where the time went
 
@@ -459,6 +463,7 @@ failover-phase-short =
         [blocked] Blocked
         [failed_attempt] Failed
         [election] Election
+        [notification] Watch
         [synchronization] Sync
        *[other] Waiting
     }
@@ -470,7 +475,7 @@ failover-phase =
         [timeout] Waiting for a timeout
         [startup] Starting up
         [service] Waiting for the service
-        [tick] Periodic check
+        [tick] Check and deletion
         [poll] Until its next check
         [blocked] Blocked
         [failed_attempt] Failed attempt

@@ -38,11 +38,12 @@ export function optimize(bytes, edit) {
 }
 
 /**
- * Rebuilds each function's control flow. This doubles the time to optimize, so only the first load is worth it.
+ * Rebuilds each function's control flow. This triples the time to optimize, so only the first load is worth it.
  *
  * @param {binaryen.Module} module
  */
 export function restructure(module) {
+  module.optimize();
   module.runPasses(["flatten", "rereloop"]);
   module.optimize();
 }

@@ -37,7 +37,13 @@ impl Teller<'_> {
         Some(if countdown.has_restarted && from > began.at {
             self.because_of(&countdown.faults, &t!("failover-countdown-restarted", time))
         } else {
-            t!("failover-countdown", is_earlier = from < began.at, node = self.name(detection.process), time)
+            t!(
+                "failover-countdown",
+                service = self.service,
+                is_earlier = from < began.at,
+                node = self.name(detection.process),
+                time
+            )
         })
     }
 

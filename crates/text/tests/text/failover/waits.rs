@@ -65,9 +65,10 @@ fn a_step_down_is_told_as_it_happens() {
 
 #[test]
 fn the_announced_timeout_is_the_one_that_runs_out() {
-    for cluster in &CLUSTERS[..6] {
+    let broken_ring = ("ring", "at: 5s, crash: 2; at: 5s, pause: 4; ");
+    for (cluster, earlier) in CLUSTERS[..6].iter().map(|&cluster| (cluster, "")).chain([broken_ring]) {
         for at in (5_000..5_400).step_by(23) {
-            let mut player = play(cluster, &format!("at: {at}ms, pause: leader"), 0);
+            let mut player = play(cluster, &format!("{earlier}at: {at}ms, pause: leader"), 0);
             player.advance(at * MILLISECOND + 1);
             while player.sim().facts().has_late_heartbeats(&player.sim().facts().failovers()[1]) {
                 player.advance(MILLISECOND);

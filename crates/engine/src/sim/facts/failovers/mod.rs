@@ -212,6 +212,17 @@ impl<'a> Facts<'a> {
     pub fn has_late_heartbeats(self, failover: &Failover) -> bool {
         let sim = self.sim;
         let Some(leader) = failover.previous else { return false };
+        // In a ring, a follower resends a heartbeat that its successor hasn't acknowledged.
+        let rules = sim.failover_rules();
+        let will_resend = |node: Node| {
+            node.is_up()
+                && node.known_leader() == Some(leader)
+                && !node.connected_nodes().contains(leader)
+                && (rules.is_active)(node)
+        };
+        if rules.is_ring && sim.nodes().any(will_resend) {
+            return true;
+        }
         sim.messages_in_flight().any(|flight| {
             let MessageRef { from, to, .. } = flight.message;
             let is_late = if from == leader {
