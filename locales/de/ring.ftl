@@ -137,6 +137,7 @@ ring-without-no_end = Die ID eines abgestürzten Knotens kreist endlos im Ring.
 ring-for-no_end = Die ID eines abgestürzten Knotens wird nach einer Runde verworfen.
 ring-without-no_starting_over = Die Teilnehmer starten eine ergebnislose Wahl nicht neu.
 ring-for-no_starting_over = Eine ergebnislose Wahl wird wiederholt.
+ring-failover-timeout = Sein Timer lief ab, und erst das startet eine Wahl: Ein stummer Nachbar wird nur übersprungen.
 ring-failover-progress = Die höchste ID wird weitergereicht, bis sie zu ihrem Besitzer zurückkehrt.
 ring-failover-highest_id = Seine ID war die höchste, die um den Ring lief.
 ring-headline-runs = Der Ring überspringt stumme Knoten, aber erst ein Timeout startet eine Wahl: der von { $node } in { $span }.

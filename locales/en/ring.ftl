@@ -137,6 +137,7 @@ ring-without-no_end = The ID of a crashed node circles the ring forever.
 ring-for-no_end = The ID of a crashed node is discarded after one trip around the ring.
 ring-without-no_starting_over = Participants do not restart an election that produces no leader.
 ring-for-no_starting_over = An election that produces no leader is retried.
+ring-failover-timeout = Its timer ran out, and only that starts an election: a node that finds its neighbor silent just skips it.
 ring-failover-progress = The highest ID is passed on until it returns to its owner.
 ring-failover-highest_id = Its ID was the highest to go around the ring.
 ring-headline-runs = The ring skips silent nodes, but only a timeout starts an election: { $node }'s is next, in { $span }.

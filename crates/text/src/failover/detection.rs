@@ -53,6 +53,7 @@ impl Teller<'_> {
         let timeout = format_duration(detection.means.timeout().unwrap_or(0));
         match detection.means {
             Means::Leaderless(_) => t!("failover-means-first-timeout").into(),
+            Means::Timeout(_) if let Some(own) = self.words.find("failover.timeout") => own.into(),
             Means::Timeout(_) => t!("failover-means-timeout", has_connection = self.sim.uses_connections()),
             Means::ConnectionClosed(peer) => t!("failover-means-connection", peer),
             Means::Message(peer) => t!("failover-means-message", peer),

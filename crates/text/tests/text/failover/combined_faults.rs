@@ -119,5 +119,14 @@ fn a_repair_just_before_a_win_is_why_the_winner_yields() {
 #[test]
 fn a_timeout_just_after_a_recovery_counts_as_the_detection() {
     let script = "at: 1474ms, pause: 5; at: 1474ms, cut: {from: 3, to: 4}; at: 2224ms, resume: 5";
-    assert_tells(&play("ring, seed: 1", script, 4), &["N4 noticed", "Its timer ran out", "N5 won"]);
+    assert_tells(
+        &play("ring, seed: 1", script, 4),
+        &["N4 noticed", "Its timer ran out, and only that starts an election", "N5 won"],
+    );
+}
+
+#[test]
+fn an_obstacle_that_outlasts_the_detection_is_told_after_it() {
+    let script = "at: 1s, crash: 4; at: 1s, crash: 1; at: 1s, crash: 5; at: 1300ms, restart: 1";
+    assert_tells(&play("zab", script, 4), &["noticed after", "Blocked for 300 ms, until", "N3 won"]);
 }

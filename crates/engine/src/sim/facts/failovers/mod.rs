@@ -127,7 +127,12 @@ impl Failover {
     pub fn first_setback(&self) -> Option<Mark> {
         let has_delayed = !self.is_recovery() && (self.detection.is_some() || self.win.is_some());
         let stalls = self.stalls.iter().filter(|stall| stall.ended.is_some() && has_delayed);
-        stalls.map(|stall| stall.began).chain(self.defeats().map(|(_, mark, _)| mark)).min()
+        // A stall that outlasts the detection didn't delay it.
+        let start = |stall: &Stall| {
+            let detection = self.detection.map(|it| it.mark).filter(|&mark| Some(mark) < stall.ended);
+            stall.began.max(detection.unwrap_or_default())
+        };
+        stalls.map(start).chain(self.defeats().map(|(_, mark, _)| mark)).min()
     }
 
     /// The rival that had a higher term or ballot when `attempt` failed, if there was exactly one.
