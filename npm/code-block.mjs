@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { hasOnlyScript } from "./copy.mjs";
 
 /**
  * @typedef {{ site?: string, theme?: string, command?: string }} PluginOptions
@@ -15,6 +16,10 @@ import { fileURLToPath } from "node:url";
 
 const PROGRAM = fileURLToPath(new URL("conclave.mjs", import.meta.url));
 export const DEFAULT_SITE = "/conclave/";
+/** Where the recipes copy Conclave to. */
+const COPIES = ["public/conclave", "static/conclave"];
+
+const defaultSite = () => (COPIES.some(hasOnlyScript) ? "" : DEFAULT_SITE);
 
 /**
  * The options in an info string such as `conclave start=2s` or `conclave,loop`, or undefined if the block has another language.
@@ -32,7 +37,7 @@ export function blockOptions(info) {
  * @param {PluginOptions} settings
  * @returns {{ html: string, errors?: string }} `errors` is set if the block is invalid.
  */
-export function renderBlock(block, { site = DEFAULT_SITE, theme = "page", command }) {
+export function renderBlock(block, { site = defaultSite(), theme = "page", command }) {
   const args = [
     "html",
     "-",

@@ -34,16 +34,23 @@ export async function html(input, { site = "conclave/", options, name = input, a
  * Validates scenarios and the code blocks of Markdown files, and prints their warnings to standard error.
  *
  * @param {string[]} inputs
- * @param {{ captions?: boolean }} flags With `captions`, also prints each caption with the state that it is shown with.
+ * @param {{ captions?: boolean, strict?: boolean }} flags With `captions`, also prints each caption with the state that it
+ *   is shown with. With `strict`, a warning sets the exit code.
  */
-export async function check(inputs, { captions }) {
+export async function check(inputs, { captions, strict }) {
+  let hasWarnings = false;
   await forEachScenario(inputs, async (engine, { name, line, ...job }) => {
-    unwrap(await engine.parts(job), name, line);
+    const checked = await (line > 0 ? engine.html(job) : engine.check(job));
+    unwrap(checked, name, line);
+    hasWarnings ||= checked.problems.length > 0;
     if (!captions) return;
     const outcome = await engine.captions(job);
     const place = line > 0 ? `${name}:${line}` : name;
     print(`== ${printable(place)}\n\n${outcome.value ?? unwrap(outcome, name, line)}`);
   });
+  if (!strict || !hasWarnings) return;
+  console.error('--strict fails on warnings. To dismiss one, add the comment "# ignore-warning" to its line.');
+  process.exitCode = 1;
 }
 
 /**
@@ -58,6 +65,8 @@ export async function run(input, { text, until, choice, output }) {
   const reports = [];
   try {
     await forEachScenario([input], async (engine, { name, line, scenario }) => {
+      const { value: note } = await engine.length({ scenario, to: until });
+      if (note) console.error(`note: ${note}`);
       // In a page, the option concerns only the blocks that have it.
       const outcome = await engine.text({ scenario, to: until, choice });
       if (line > 0 && outcome.value === null && outcome.problems.every(({ path }) => path === "choice")) return;
@@ -111,10 +120,10 @@ export async function link(input, { base, output }) {
  *
  * @param {string} input
  * @param {{ svg?: boolean, "animated-svg"?: boolean, at?: string, from?: string, to?: string, choice?: string,
- *   theme?: string, phone?: boolean, base?: string, output?: string }} flags
+ *   press?: boolean, theme?: string, phone?: boolean, base?: string, output?: string }} flags
  */
 export async function exportImage(input, flags) {
-  const { svg, "animated-svg": isAnimated, at, from, to, choice, theme, phone, base, output } = flags;
+  const { svg, "animated-svg": isAnimated, at, from, to, choice, press, theme, phone, base, output } = flags;
   if (/\.(png|gif)$/i.test(output ?? "")) throw new InputError(ONLY_SVG);
   if (svg && isAnimated) throw new InputError("Choose either --svg or --animated-svg.");
   if (!svg && !isAnimated && !/\.svg$/i.test(output ?? ""))
@@ -123,7 +132,7 @@ export async function exportImage(input, flags) {
   if (theme !== undefined && !["auto", "light", "dark"].includes(theme)) {
     throw new InputError(`--theme must be auto, light or dark, not "${theme}".`);
   }
-  const job = { site: base, at, from, to, choice, stills: [{ theme, phone }] };
+  const job = { site: base, at, from, to, choice, press, stills: [{ theme, phone }] };
   const outcome = await withEngine(async (engine) =>
     engine[isAnimated ? "animation" : "svg"]({ scenario: await read(input, engine), ...job }),
   );

@@ -29,8 +29,9 @@ Options:
   --script-only      copy: copy only embed.js, which is all that recorded figures need
   --lang LANGUAGE    copy: the language of that script, en or de
   --captions         check: also print each caption with the state that it is shown with
+  --strict           check: exit with code 1 if there is a warning
   --watch            hugo: render again after each edit; add "-- hugo server" to run that too
-  --site URL         html, hugo: URL of the web app (default: conclave/), or "" for no link to it
+  --site URL         html, hugo: URL of the web app (default: conclave/), or "" if you don't host it
   --options TEXT     html: attributes for the element, such as 'start=2s loop caption="A crash"'
   --name FILE        html: file name to use in error messages
   --above LINES      html: number of lines to add to line numbers in error messages
@@ -39,6 +40,7 @@ Options:
   --until TIME       run: the time to stop at (default: the figure's end, or at least 10s)
   --at TIME          export: the time to show, such as 2.5s (default: the run's key moment)
   --from, --to TIME  export: the range of an animation (default: the whole story)
+  --press            export: press the figure's button, and show what follows
   --theme THEME      export: auto, light or dark
   --phone            export: use the layout for a phone screen
   -o, --output FILE  run, html, link, export, hugo: write to this file
@@ -56,7 +58,7 @@ const OUTPUT = { output: { ...STRING, short: "o" } };
 const COMMANDS = {
   copy: { flags: { "script-only": BOOLEAN, lang: STRING }, run: copy },
   run: { flags: { text: BOOLEAN, until: STRING, choice: STRING, ...OUTPUT }, run },
-  check: { flags: { captions: BOOLEAN }, run: (_first, flags, all) => check(all, flags) },
+  check: { flags: { captions: BOOLEAN, strict: BOOLEAN }, run: (_first, flags, all) => check(all, flags) },
   html: { flags: { site: STRING, options: STRING, name: STRING, above: STRING, ...OUTPUT }, run: html },
   link: { flags: { base: STRING, ...OUTPUT }, run: link },
   export: {
@@ -68,6 +70,7 @@ const COMMANDS = {
       to: STRING,
       choice: STRING,
       theme: STRING,
+      press: BOOLEAN,
       phone: BOOLEAN,
       base: STRING,
       ...OUTPUT,

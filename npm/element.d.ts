@@ -29,8 +29,8 @@ declare global {
     stepBackward(): void;
     /** Jumps to a simulated time between 0 and 3,600,000 ms. A time outside a recording loads the live figure. */
     seek(ms: number): void;
-    /** Loads a built-in scenario, such as `"raft-split-vote"`. */
-    load(scenario: string): void;
+    /** Loads a built-in scenario such as `"raft-split-vote"`, a link, or the text of a scenario file. Later calls apply to that run. */
+    load(run: string | { scenario: string } | { link: string } | { document: string } | { trace: string }): void;
     setSpeed(speed: Speed): void;
     setTheme(theme: Theme | "page"): void;
     addEventListener<Name extends keyof LeaderElectionEvents>(
@@ -77,7 +77,7 @@ declare global {
     lock?: Flag;
     /** A recorded figure, as written by `conclave html` or a code block. It plays without the web app. */
     recording?: string;
-    /** Loads the live figure even if there is a recording. */
+    /** Plays the recording only if the site has no live player. */
     live?: Flag;
   }
 

@@ -12,6 +12,7 @@ import { MessageChannel, Worker } from "node:worker_threads";
  * @property {string} [to] Where an animation or a report ends.
  * @property {string} [choice] The label of the option to draw or report on, instead of the default one.
  * @property {{ theme?: string, phone?: boolean }[]} [stills] The images to draw.
+ * @property {boolean} [press] Whether an image includes a press of the figure's button.
  * @property {boolean} [record] Whether `parts` records a figure, and returns `html`.
  *
  * @typedef {object} Parts
@@ -93,6 +94,10 @@ export function openEngine(app, language = "en") {
     text: (job) => run("text", job),
     /** @type {(job: Job) => Promise<Outcome<string>>} The same list as from `conclave-cli check --captions`. */
     captions: (job) => run("captions", job),
+    /** @type {(job: Job) => Promise<Outcome<string>>} The same problems as from `conclave-cli check`, and an empty value. */
+    check: (job) => run("check", job),
+    /** @type {(job: Job) => Promise<Outcome<string>>} A note if `text` will take very long, or else an empty string. */
+    length: (job) => run("length", job),
     work,
     close: () => worker.terminate(),
   };

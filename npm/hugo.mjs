@@ -13,9 +13,6 @@ import { findBlocks, isMarkdown } from "./fences.mjs";
 const COPY = "static/conclave";
 /** Watching polls, because `fs.watch` loses track of a file that an editor saves by renaming. */
 const POLL_MS = 200;
-const NEEDS_APP =
-  `this block needs the web app, but ${COPY} has only the script; ` +
-  'make it a recorded figure with "figure: {}" and no "live" option, or run "conclave copy" without --script-only';
 
 /**
  * @typedef {import("./engine.mjs").Outcome<string>} Outcome
@@ -40,8 +37,6 @@ export async function hugo(directory, { output = "data/conclave.json", site, wat
       if (cached) return cached;
       const engine = engineFor(languageOf(job.options));
       const outcome = await engine.html({ ...job, site: site ?? (isScriptOnly ? "" : "conclave/") });
-      if (isScriptOnly && outcome.value && !/<leader-election[^>]* recording="/.test(outcome.value))
-        outcome.problems.push({ line: 0, path: "", message: NEEDS_APP });
       outcomes.set(key, outcome);
       return outcome;
     }

@@ -10,3 +10,6 @@ export default function conclave(
     command?: string;
   },
 ): void;
+
+/** For `themeConfig.search.options._render` in VitePress. It keeps the pictures' labels out of the local search. */
+export function renderForSearch(source: string, env: object, md: object): string;

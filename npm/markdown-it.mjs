@@ -25,3 +25,15 @@ export default function conclave(md, settings = {}) {
     return html.replace("<div ", "<div v-pre ").replace("<a ", '<a target="_self" ');
   };
 }
+
+/**
+ * Renders a page for VitePress's local search, without the labels in the figures' pictures.
+ *
+ * @param {string} source
+ * @param {{ frontmatter?: { search?: boolean } }} env
+ * @param {{ render: (source: string, env: object) => string }} md
+ */
+export function renderForSearch(source, env, md) {
+  const html = md.render(source, env);
+  return env.frontmatter?.search === false ? "" : html.replace(/<(\w+)[^>]* data-search-exclude=.*?(<\/\1>)+/g, "");
+}

@@ -97,15 +97,3 @@ export function fixedHeight(element) {
   const [, number, unit = "px"] = height.match(/^(\d+(?:\.\d+)?)(px|r?em|vh)?$/) ?? [];
   return Number(number) > 0 ? number + unit : undefined;
 }
-
-/**
- * @param {HTMLElement} element
- * @returns {string} The start tag with the attributes that identify the element in the author's source.
- */
-export function describe(element) {
-  const attributes = ["id", ...SOURCES, "algorithm"].flatMap((name) => {
-    const value = element.getAttribute(name);
-    return value === null ? [] : ` ${name}="${value.length > 60 ? `${value.slice(0, 59)}…` : value}"`;
-  });
-  return `<leader-election${attributes.join("")}>`;
-}

@@ -15,6 +15,10 @@ const MAX_HEIGHT = 2000;
 const MAX_SHRINK = 40;
 /** A recorded figure leaves at most this many pixels empty to keep the page from shifting. */
 const MAX_SLACK = 150;
+/** The keys that the player hands back, with the legacy codes that reveal.js reads. */
+const KEY_CODES = new Map(
+  Object.entries({ PageUp: 33, PageDown: 34, ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40 }),
+);
 
 /**
  * Unlike a <style> element, this needs no exception in the page's Content Security Policy.
@@ -42,6 +46,8 @@ export class Box {
   slot = create("slot");
   button = create("button", { type: "button" });
   isFigure = false;
+  /** Whether the full player has started, which has its own size even if the fallback content is a figure's. */
+  isPlayer = false;
   /** Whether the box has a recorded figure, or is about to. */
   isRecorded = false;
   /** The height that the player has asked for, or 0. */
@@ -67,7 +73,7 @@ export class Box {
 
   /** Whether the fallback content is the still of a figure, which reserves the space for the live one. */
   get hasStill() {
-    return this.#element.querySelector("figure.conclave-figure,.conclave-still") !== null;
+    return !this.isPlayer && this.#element.querySelector("figure.conclave-figure,.conclave-still") !== null;
   }
 
   get hasImage() {
@@ -82,6 +88,7 @@ export class Box {
   reset(frame) {
     this.root.querySelector("iframe")?.remove();
     if (frame) this.root.append(frame);
+    this.isPlayer = false;
     this.root.classList.remove("live", "failed");
     this.#error.hidden = true;
     const hasButton = this.#element.getAttribute("controls") !== "none";
@@ -146,11 +153,27 @@ export class Box {
     if (hadFocus) this.root.querySelector("iframe")?.focus();
   }
 
-  /** @param {string} message */
-  showError(message) {
+  /**
+   * Moves the focus from the player to the host page, which then gets the key press. Escape only moves the focus.
+   *
+   * @param {string} key
+   */
+  takeKey(key) {
+    this.root.focus({ preventScroll: true });
+    const keyCode = KEY_CODES.get(key);
+    if (keyCode)
+      this.#element.dispatchEvent(new KeyboardEvent("keydown", { key, keyCode, bubbles: true, composed: true }));
+  }
+
+  /**
+   * Shows the fallback content again. A reader who has a picture doesn't get the message, which is for the author.
+   *
+   * @param {string} message
+   */
+  showFailure(message) {
     this.reset();
     this.root.classList.add("failed");
-    this.#error.hidden = false;
+    this.#error.hidden = this.hasImage;
     this.#error.replaceChildren(create("b", { textContent: "{{page-embed-failed}}" }), " ", message);
   }
 

@@ -1,27 +1,16 @@
 // The <leader-election> element. It plays its recording if it has one, and otherwise loads the live player in an iframe.
 // It shows its fallback content until either has drawn the run.
-import {
-  SETTINGS,
-  SOURCES,
-  describe,
-  fixedHeight,
-  inheritedLanguage,
-  parseLink,
-  playerFragment,
-} from "./attributes.js";
+import { SETTINGS, SOURCES, inheritedLanguage, parseLink, playerFragment } from "./attributes.js";
 import { Box, create } from "./box.js";
+import { checkAttributes, log } from "./diagnostics.js";
 import { readHostStyle, watchHostStyle } from "./host-style.js";
 import { playerPage, waitForTurn } from "./player-page.js";
 import { readRecording } from "./recorded/format.js";
 import { createFigure, mismatch, usesRecording } from "./recorded/mount.js";
-import { readSource } from "./source.js";
+import { loadFields, namesRun, readSource } from "./source.js";
 
 /** The player's events that the element dispatches. */
 const EVENTS = ["ready", "statechange", "time", "leader", "splitbrain", "refused", "error", "resize", "consent"];
-/** The keys that the player hands back, with the legacy codes that reveal.js reads. */
-const KEY_CODES = new Map(
-  Object.entries({ PageUp: 33, PageDown: 34, ArrowLeft: 37, ArrowUp: 38, ArrowRight: 39, ArrowDown: 40 }),
-);
 /** A player starts to load when it comes this close to the viewport. */
 const PRELOAD_MARGIN = "300px 0px";
 /** A player that hasn't started by then is shown anyway, because its page says why. */
@@ -63,12 +52,16 @@ export class LeaderElection extends HTMLElement {
   /** @type {Set<string>} The attributes that have changed since the last microtask. */
   #changed = new Set();
   #isNearViewport = false;
-  /** @type {object[]} The commands that wait for the player. */
+  /** @type {{ command: string }[]} The commands that wait for the player. */
   #queue = [];
   /** @type {AbortController | undefined} Ends the listeners when the element leaves the document. */
   #connection;
   /** @type {string | undefined} The argument of `setTheme`, which overrides the attribute until that changes. */
   #chosenTheme;
+  /** @type {import("./source.js").Payload | undefined} The run that `load` has given to an element without one. */
+  #loaded;
+  /** Whether the live player has failed to start, so that a recording stands in for it. */
+  #hasLiveFailed = false;
 
   constructor() {
     super();
@@ -87,7 +80,7 @@ export class LeaderElection extends HTMLElement {
     addEventListener("message", (message) => this.#receive(message), { signal });
     watchHostStyle(this, () => this.#updateStyle(), signal);
     addEventListener("resize", () => this.#box.releaseSpace(), { signal });
-    this.#checkAttributes();
+    checkAttributes(this);
     // Moving an iframe reloads it, which would lose a scenario that was posted to it.
     this.#restart();
     const observer = new IntersectionObserver(
@@ -119,8 +112,9 @@ export class LeaderElection extends HTMLElement {
   attributeChangedCallback(name, before, now) {
     // Setting the same recording again says that it also fits a new `link`.
     if (!this.#connection || (before === now && name !== "recording")) return;
+    if ([...SOURCES, ...SETTINGS].includes(name)) this.#loaded = undefined;
     if (name === "theme") this.#chosenTheme = undefined;
-    else if (name === "height") this.#checkAttributes();
+    else if (name === "height") checkAttributes(this);
     else if (this.#recorded || this.hasAttribute("recording")) this.#noteChange(name);
     else this.#reload();
     this.#update();
@@ -200,13 +194,17 @@ export class LeaderElection extends HTMLElement {
     this.tell("seek", { ms });
   }
 
-  /** @param {string} scenario */
-  load(scenario) {
-    // Without a run of its own, the element has no player that could take the command.
+  /** @param {string | import("./source.js").Payload} run */
+  load(run) {
+    const fields = loadFields(run, this);
     const player = this.#player;
-    if (player?.isReady || (!player?.hasFailed && this.#namesRun())) return this.tell("load", { scenario });
-    for (const name of [...SOURCES, ...SETTINGS]) if (name !== "scenario") this.removeAttribute(name);
-    this.setAttribute("scenario", scenario);
+    const hasRun = !player?.hasFailed && (this.#loaded || namesRun(this));
+    if (player?.isReady || hasRun) return this.tell("load", fields);
+    // Without a run of its own, the element has no player that could take the command.
+    this.#closePlayer();
+    for (const name of [...SOURCES, ...SETTINGS]) if (name !== "trace" || !fields.trace) this.removeAttribute(name);
+    if (fields.scenario) this.setAttribute("scenario", fields.scenario);
+    else this.#loaded = fields;
     this.open();
   }
 
@@ -221,10 +219,6 @@ export class LeaderElection extends HTMLElement {
     this.#chosenTheme = theme;
     this.open();
     this.#updateStyle();
-  }
-
-  #namesRun() {
-    return [...SOURCES, ...SETTINGS].some((name) => this.hasAttribute(name)) || this.querySelector("pre,script");
   }
 
   /**
@@ -244,13 +238,19 @@ export class LeaderElection extends HTMLElement {
     });
   }
 
+  #usableRecording() {
+    const text = this.getAttribute("recording");
+    return text !== null && text !== this.#outdatedRecording && usesRecording(this, this.#hasLiveFailed)
+      ? text
+      : undefined;
+  }
+
   /** Starts over with the recording, or else with the live player. */
   #restart() {
-    const text = this.getAttribute("recording");
-    if (text === null || text === this.#outdatedRecording || !usesRecording(this)) return this.#switchToLive();
+    const text = this.#usableRecording();
+    if (text === undefined) return this.#switchToLive();
     this.#recorded?.lifetime.abort();
-    this.#player?.settle();
-    this.#player = undefined;
+    this.#closePlayer();
     this.#queue = [];
     /** @type {Recorded} */
     const recorded = { lifetime: new AbortController() };
@@ -259,7 +259,7 @@ export class LeaderElection extends HTMLElement {
     this.#box.reset();
     recorded.loaded = this.#playRecording(recorded, text).catch(({ message }) => {
       if (recorded !== this.#recorded) return;
-      this.#log("warn", message);
+      log(this, "warn", message);
       this.#switchToLive();
     });
   }
@@ -272,7 +272,7 @@ export class LeaderElection extends HTMLElement {
     const recording = await readRecording(text);
     const { signal } = recorded.lifetime;
     if (signal.aborted) return;
-    const reason = mismatch(this, recording);
+    const reason = mismatch(this, recording, this.#hasLiveFailed);
     if (reason) throw new Error(reason);
     const figure = createFigure(this, recording);
     figure.setStyle(this.#hostStyle());
@@ -304,7 +304,10 @@ export class LeaderElection extends HTMLElement {
   async #start(player, settled) {
     const retry = () => this.#reload();
     const fail = (/** @type {string} */ message) => player === this.#player && this.#fail(player, message);
-    const [payload, page] = await Promise.all([readSource(this), playerPage(this, player.frame, retry, fail)]);
+    const [payload, page] = await Promise.all([
+      this.#loaded ?? readSource(this),
+      playerPage(this, player.frame, retry, fail),
+    ]);
     if (player !== this.#player) return;
     player.payload = payload;
     this.#box.isFigure = /^[{\s"]*figure"?:/m.test(payload?.document ?? "");
@@ -312,7 +315,7 @@ export class LeaderElection extends HTMLElement {
     await waitForTurn(settled);
     if (player !== this.#player) return;
 
-    let fragment = `${this.address}&host=element${payload?.document === undefined ? "" : "&wait=1"}`;
+    let fragment = `${this.address}&host=element${payload && !this.hasAttribute("trace") ? "&wait=1" : ""}`;
     // An assembled page can't redirect to a translation, and a redirect would lose a trace.
     const canRedirect = !page.startsWith("blob:") && payload?.trace === undefined;
     const language = canRedirect && !/[?&]lang=/.test(fragment) && inheritedLanguage(this);
@@ -322,7 +325,8 @@ export class LeaderElection extends HTMLElement {
     setTimeout(() => {
       if (player !== this.#player || player.hasFailed) return;
       if (!player.hasAnswered)
-        this.#log(
+        log(
+          this,
           "warn",
           "{{page-embed-no-answer}}".replace("{site}", () => page),
         );
@@ -332,10 +336,14 @@ export class LeaderElection extends HTMLElement {
 
   #reload() {
     if (!this.#player) return;
-    this.#player.settle();
+    this.#closePlayer();
+    this.#openLive();
+  }
+
+  #closePlayer() {
+    this.#player?.settle();
     this.#player = undefined;
     this.#box.wantedHeight = 0;
-    this.#openLive();
   }
 
   /** @param {MessageEvent} message */
@@ -357,17 +365,18 @@ export class LeaderElection extends HTMLElement {
         break;
       case "error":
         if (!player.isReady) return this.#fail(player, detail.message);
-        this.#log("error", detail.message);
+        log(this, "error", detail.message);
         break;
       case "statechange":
         if (detail.playing) this.#box.dismissPoster();
         break;
       case "warning":
-        this.#log("warn", detail.message);
+        log(this, "warn", detail.message);
         break;
       case "consent":
         player.settle();
         this.#box.isFigure = false;
+        this.#box.isPlayer = true;
         this.#box.layOut();
         this.#box.reveal();
         break;
@@ -376,7 +385,7 @@ export class LeaderElection extends HTMLElement {
         this.#box.layOut();
         break;
       case "key":
-        this.#takeKey(detail.key);
+        this.#box.takeKey(detail.key);
         break;
     }
     if (EVENTS.includes(event)) this.dispatchEvent(new CustomEvent(event, { detail }));
@@ -391,6 +400,7 @@ export class LeaderElection extends HTMLElement {
     player.isReady = true;
     player.settle();
     this.#box.isFigure = isFigure;
+    this.#box.isPlayer = !isFigure;
     this.#update();
     for (const command of this.#queue.splice(0)) this.#command(command);
     // The player gets one frame to apply the page's colors.
@@ -404,23 +414,25 @@ export class LeaderElection extends HTMLElement {
   #fail(player, message) {
     player.hasFailed = true;
     player.settle();
-    this.#queue = [];
+    const waiting = this.#queue.splice(0);
+    const isFirstFailure = !this.#hasLiveFailed;
+    this.#hasLiveFailed = true;
+    if (isFirstFailure && !this.#recorded && this.#usableRecording()) {
+      log(this, "warn", message);
+      this.#restart();
+      for (const { command, ...fields } of waiting) this.tell(command, fields);
+      return;
+    }
     // The recording carries on.
     if (this.#recorded) this.#player = undefined;
-    this.#box.showError(message);
-    this.#log("error", message);
+    this.#box.showFailure(message);
+    log(this, "error", message);
     this.dispatchEvent(new CustomEvent("error", { detail: { message } }));
-  }
-
-  /**
-   * Moves the focus from the player to the host page, which then gets the key press. Escape only moves the focus.
-   *
-   * @param {string} key
-   */
-  #takeKey(key) {
-    this.#box.root.focus({ preventScroll: true });
-    const keyCode = KEY_CODES.get(key);
-    if (keyCode) this.dispatchEvent(new KeyboardEvent("keydown", { key, keyCode, bubbles: true, composed: true }));
+    // A later `load` doesn't depend on the run that has failed.
+    const next = waiting.findIndex(({ command }) => command === "load");
+    if (next < 0 || player !== this.#player) return;
+    this.load(Object(waiting[next]));
+    this.#queue = waiting.slice(next + 1);
   }
 
   #hostStyle() {
@@ -449,24 +461,6 @@ export class LeaderElection extends HTMLElement {
     player.sentStyle = key;
     if (!isDefault) this.#post({ command: "setTheme", theme });
     this.#post({ command: "setStyle", ...style });
-  }
-
-  #checkAttributes() {
-    const load = this.getAttribute("load");
-    if (fixedHeight(this) === undefined) {
-      this.#log("warn", `height="${this.getAttribute("height")}" {{page-embed-invalid-height}}`);
-    }
-    if (load && load !== "click") this.#log("warn", `load="${load}" {{page-embed-invalid-load}}`);
-  }
-
-  /**
-   * @param {"error" | "warn"} level
-   * @param {string} message
-   */
-  #log(level, message) {
-    // The `start` attribute is the only one whose URL parameter has another name and can be invalid on its own.
-    const text = this.hasAttribute("start") ? String(message).replace(/^t=/, "start=") : message;
-    console[level](`${describe(this)}: ${text}`);
   }
 
   /** @param {object} command One that the host page gave, which may change the picture. */

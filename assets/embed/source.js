@@ -1,7 +1,26 @@
 // Finds the run that the element asks for. The player may not fetch from the host's origin, so it is sent the text.
-import { SETTINGS, parseLink } from "./attributes.js";
+import { SETTINGS, SOURCES, parseLink } from "./attributes.js";
 
-/** @typedef {{ document?: string, trace?: string }} Payload The fields of a `load` command. */
+/** @typedef {{ scenario?: string, link?: string, document?: string, trace?: string }} Payload The fields of a `load` command. */
+
+/** @param {HTMLElement} element */
+export function namesRun(element) {
+  return (
+    [...SOURCES, ...SETTINGS].some((name) => element.hasAttribute(name)) || element.querySelector("pre,script") !== null
+  );
+}
+
+/**
+ * @param {string | Payload} run The argument of the element's `load` method: the command's fields, or the value of one.
+ * @param {HTMLElement} element
+ * @returns {Payload}
+ */
+export function loadFields(run, element) {
+  if (typeof run !== "string") return { ...run };
+  if (/^[\w-]*$/.test(run)) return { scenario: run };
+  if (/^([^\s{]*[#?]|https?:)\S+$/.test(run.trim())) return { link: run.trim() };
+  return element.hasAttribute("trace") ? { trace: run } : { document: run };
+}
 
 /**
  * @param {HTMLElement} element

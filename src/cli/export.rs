@@ -10,7 +10,7 @@ use conclave_engine::sim::Micros;
 use conclave_formats::RunSource;
 use conclave_formats::document::parse_duration;
 use conclave_formats::replay::ReplayError;
-use conclave_output::{SpanKind, SpanRequest};
+use conclave_output::{SpanKind, SpanRequest, press_button, unpressed_button_note};
 use conclave_raster::DEFAULT_GIF_WIDTH;
 use conclave_render::Theme;
 use conclave_render::export::{
@@ -53,6 +53,9 @@ pub struct ExportArgs {
     /// The option of a figure's choices to show. [default: the figure's default option]
     #[arg(long, value_name = "LABEL")]
     choice: Option<String>,
+    /// Press the figure's button at the end of its script, and show what follows.
+    #[arg(long)]
+    press: bool,
     /// Color theme: light, dark, or auto to follow the viewer's system. A GIF or PNG is light unless you
     /// choose dark. [default: the link's theme, or auto]
     #[arg(long, value_parser = parse_theme)]
@@ -117,6 +120,11 @@ fn render(args: &ExportArgs) -> Result<Vec<u8>, Box<dyn Error>> {
     let mut source = load_source(&args.run)?.choose(args.choice.as_deref())?;
     if let Some((title, _)) = title_and_summary(&args.run) {
         source.recordings[0].scenario.title = title.into();
+    }
+    if args.press {
+        press_button(&mut source)?;
+    } else if let Some(note) = unpressed_button_note(&source) {
+        print_stderr(format_args!("note: {note}"));
     }
     // For a comparison link, export the first run.
     let recording = &source.recordings[0];

@@ -13,8 +13,8 @@ use conclave_formats::syntax::append_json_line;
 use conclave_formats::{RunSource, RunSourceError};
 use conclave_output::report::run_summary::RunSummary;
 use conclave_output::report::{
-    DisabledRulesLine, EventLine, MAX_SHIVIZ_EVENTS, ShivizWriter, describe_controls, describe_run, replay_events,
-    replay_to, story_end,
+    DisabledRulesLine, EventLine, MAX_SHIVIZ_EVENTS, ShivizWriter, describe_controls, describe_run, long_run_note,
+    replay_events, replay_to, story_end,
 };
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::{format_duration, format_number, t, title_and_summary};
@@ -81,6 +81,9 @@ pub fn run(args: &RunArgs) -> ExitCode {
         Ok(runs) => runs,
         Err(error) => return report_errors(&[error]),
     };
+    if let Some(note) = runs.iter().find_map(|(recording, until)| long_run_note(recording, until.at)) {
+        print_stderr(format_args!("note: {note}"));
+    }
     let mut invalid = None;
     let code = args.output.write_with(|out| {
         invalid = print_runs(&source, runs, args, &mut Printer { out, buffer: Vec::new() })?.err();

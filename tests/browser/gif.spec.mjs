@@ -1,8 +1,10 @@
 // GIF export in the Share dialog.
 import { ShareDialog } from "./pages/share.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
+import { envWithCli } from "./support/cli.mjs";
 import { download } from "./support/files.mjs";
 import { expectAccessible, showOn } from "./support/screens.mjs";
+import { run } from "./support/sites.mjs";
 import { expect, test } from "./support/test.mjs";
 
 async function openGifPanel(page) {
@@ -121,4 +123,17 @@ test("a GIF export shows progress and stops when it is canceled or the dialog cl
   const { bytes } = await download(share.saveGif);
   expect(bytes.readUInt16LE(6), "width").toBe(800);
   expect(downloads, "only the last export finished").toHaveLength(1);
+});
+
+test("a figure's GIF includes the press of its button, unless that is turned off", async ({ page }) => {
+  const input = "algorithm: raft\nfigure: { button: { label: Crash it, crash: leader } }";
+  await openApp(page, run("conclave-cli", ["link", "-"], { input, env: envWithCli() }).stdout.trim());
+  const share = new ShareDialog(page);
+  await share.open("Image");
+  await share.chooseExport("GIF");
+  const end = async () => Number(await share.endTime.inputValue());
+  await expect(share.saveGif).toBeVisible();
+  const withPress = await end();
+  await share.root.getByLabel("Include a press of “Crash it”").uncheck();
+  await expect.poll(end).toBeLessThan(withPress);
 });

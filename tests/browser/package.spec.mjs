@@ -161,6 +161,15 @@ test("conclave link, export and run print the same as the CLI, and name what onl
   expectFailure(run(program, ["lab", "-"]), /no "lab" command/);
 });
 
+test("conclave check --strict fails on a warning, and export can press the button", () => {
+  const mistake = "algorithm: raft\nscript: [{ at: 1s, heal: true }]";
+  expect(run(program, ["check", "-", "--strict"], { input: mistake }).status).toBe(1);
+  expectSuccess(run(program, ["check", "-", "--strict"], { input: `${mistake} # ignore-warning` }));
+  const input = "algorithm: raft\nfigure: { button: { label: Crash, crash: leader, caption: Gone } }";
+  expect(run(program, ["export", "-", "--svg"], { input }).log).toContain("add --press");
+  expect(expectSuccess(run(program, ["export", "-", "--svg", "--press"], { input }))).toContain(">Gone<");
+});
+
 test("two engines run side by side in different languages", async () => {
   const { openEngine } = await import("../../npm/engine.mjs");
   const engines = ["en", "de"].map((language) => openEngine(pathToFileURL(`${BUILD}/`), language));

@@ -204,8 +204,10 @@ for (const [name, prefix, head, message] of [
     );
     const figure = await openPage(head + (await record(FAILOVER, "autoplay=false")));
     await figure.call("setSpeed", "1/50");
-    await expect(figure.error).toContainText(message);
-    expect(await figure.events("error")).toHaveLength(1);
+    await expect
+      .poll(() => figure.events("error"))
+      .toEqual([{ type: "error", message: expect.stringMatching(message) }]);
+    await expect(figure.error).toBeHidden();
     await expect(figure.link).toHaveCount(prefix ? 0 : 1);
     await figure.call("seek", 1000);
     await expect(figure.caption).toHaveText("Calm");

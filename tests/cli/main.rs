@@ -24,4 +24,5 @@ mod run_reports;
 mod run_rivals;
 mod run_systems;
 mod search;
+mod strict_check;
 mod user_text;

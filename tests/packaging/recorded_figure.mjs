@@ -1,4 +1,6 @@
 // A recorded figure for the site generators' tests, and what readers should get from it.
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { RecordedFigure } from "../browser/pages/recorded_figure.mjs";
 import { expect } from "../browser/support/test.mjs";
 
@@ -56,4 +58,12 @@ export async function expectFeed(page, feed) {
     return body.textContent.split("\n").map((line) => line.trim());
   }, feed);
   expect(lines.filter(Boolean)).toEqual(LISTED);
+}
+
+/** Checks that the search index in `directory` has the example figure's captions, but not its picture's labels. */
+export function expectOnlyCaptions(directory, name) {
+  const file = readdirSync(directory).find((file) => name.test(file));
+  const index = readFileSync(join(directory, file), "utf8");
+  expect(index).toMatch(/\btakes?\b/);
+  expect(index).not.toMatch(/\b(down|pictured)\b/i);
 }

@@ -9,7 +9,14 @@ import { installPackage, run, test, writeFiles } from "../browser/support/sites.
 import { ROOT, expect } from "../browser/support/test.mjs";
 import { MDBOOK_SERIES, PROJECTS, hasHugo, mdbook, mkdocsBuild, npmBuild, python } from "./generators.mjs";
 import { envWithTools, withDocusaurusServer } from "./generators.mjs";
-import { FIGURE, expectExampleFigure, expectFeed, expectFigure, expectPlayer } from "./recorded_figure.mjs";
+import {
+  FIGURE,
+  expectExampleFigure,
+  expectFeed,
+  expectFigure,
+  expectOnlyCaptions,
+  expectPlayer,
+} from "./recorded_figure.mjs";
 
 const TIMEOUT = 900_000;
 // One worker runs the whole file, because the tests share the installed package and the project directories.
@@ -242,13 +249,10 @@ test("in mdBook, an embed leaves the focus alone, follows the theme and fits the
   }
 });
 
-test("MkDocs runs plain, titled and nested blocks, and locates an error in an admonition", async ({
-  page,
-  serveSite,
-}) => {
+test("MkDocs runs plain and nested blocks, and locates an error in an admonition", async ({ page, serveSite }) => {
   const cwd = createProject("mkdocs", {
     "docs/index.md": block(THREE_NODES),
-    "docs/blocks.md": `# Blocks\n\n${TWO_BLOCKS}`,
+    "docs/blocks.md": `# Blocks\n\n${TWO_BLOCKS.replace(' title="x"', "")}`,
     "docs/nested.md": NESTED_BLOCKS,
     "docs/figure.md": `${FIGURE_PAGE}\n~~~~markdown\n${block(TYPO, " loop")}~~~~\n`,
   });
@@ -286,10 +290,24 @@ test("MkDocs runs plain, titled and nested blocks, and locates an error in an ad
   expectFailure(mkdocsBuild(cwd), /Could not run missing-program/);
 });
 
+test("MkDocs records every block without the app, and --strict fails on a warning", async ({ page, serveSite }) => {
+  const cwd = createProject("mkdocs", { "docs/figure.md": FIGURE_PAGE.replace("figure: {}", "") });
+  expectSuccess(run(program, ["copy", "docs/conclave", "--script-only"], { cwd }));
+  expectSuccess(mkdocsBuild(cwd));
+  await expectFigure(page, `${await serveSite(join(cwd, "site"))}figure/`);
+  expectOnlyCaptions(join(cwd, "site/search"), /^search_index/);
+  const mistake = "algorithm: raft\nscript: [{ at: 1s, heal: true }]";
+  writeFiles(cwd, { "docs/figure.md": block(mistake) });
+  expectFailure(mkdocsBuild(cwd), /figure\.md:3: script\[0\]: warning/);
+  writeFiles(cwd, { "docs/figure.md": block(`${mistake} # ignore-warning`) });
+  expectSuccess(mkdocsBuild(cwd));
+});
+
 test("Zensical builds the MkDocs example", async ({ page, serveSite }) => {
   const cwd = createProject("mkdocs", { "docs/part/blocks.md": `# Blocks\n\n${TWO_BLOCKS}` });
   expectSuccess(run(program, ["copy", "docs/conclave"], { cwd }));
   expectSuccess(python("zensical", ["build"], cwd));
+  expectOnlyCaptions(join(cwd, "site"), /^search\.json/);
   await expectTwoBlocks(page, `${await serveSite(join(cwd, "site"), { base: "/docs/" })}part/blocks/`);
   writeFiles(cwd, { "docs/typo.md": BAD_OPTION });
   expectFailure(python("zensical", ["build"], cwd), /typo\.md:5: start: invalid value/);
@@ -312,8 +330,9 @@ test("Hugo plays a figure with the script alone, and its feed has the true capti
   await expectFeed(page, readFileSync(join(cwd, "public/index.xml"), "utf8"));
   writeFiles(cwd, { "content/figure.md": frontMatter + block(FIGURE.replace("\n  - ", "\n- ")) });
   expectFailure(run("npm", ["exec", "--call", "hugo"], { cwd, env: envWithTools }), /this block is new or has changed/);
-  writeFiles(cwd, { "content/figure.md": frontMatter + block(THREE_NODES) });
-  expect(npmBuild(cwd).log).toMatch(/figure\.md:6: warning: this block needs the web app/);
+  writeFiles(cwd, { "content/figure.md": frontMatter + block(FIGURE.replace("figure: {}", "")) });
+  expectSuccess(npmBuild(cwd));
+  await expectFigure(page, `${url}figure/`);
 });
 
 test("Hugo runs blocks with their options, and rejects invalid and changed ones", async ({ page, serveSite }) => {
@@ -360,6 +379,7 @@ test("Sphinx runs blocks in reStructuredText and MyST, and follows Furo's dark m
   const build = () => python("sphinx", ["-M", "html", ".", "_build"], cwd);
   expectSuccess(run(program, ["copy", "_static/conclave"], { cwd }));
   expectSuccess(build());
+  expectOnlyCaptions(join(cwd, "_build/html"), /^searchindex/);
   const url = await serveSite(join(cwd, "_build/html"), { base: "/docs/" });
   await expectTwoBlocks(page, `${url}part/blocks.html`);
   await expectFigure(page, `${url}figure.html`);
@@ -381,6 +401,7 @@ test("VitePress runs blocks and elements, also after client-side navigation", as
     "element.md": `# Element\n\n<div><leader-election scenario="raft-stale-leader"></leader-election></div>\n\n${block(THREE_NODES)}`,
   });
   expectSuccess(npmBuild(cwd));
+  expectOnlyCaptions(join(cwd, ".vitepress/dist/assets/chunks"), /localSearchIndex/);
   const url = await serveSite(join(cwd, ".vitepress/dist"), { base: "/handbook/" });
   await expectFigure(page, `${url}figure.html`);
   await expectExampleFigure(page, `${url}failover.html`);

@@ -197,7 +197,6 @@ fn relative_links_resolve() {
 fn example_files_match_their_listings() {
     for (page, file) in [
         ("documents.md", "failover.yaml"),
-        ("figures.md", "figure.yaml"),
         ("lab.md", "experiment.yaml"),
         ("log-formats.md", "trace.jsonl"),
         ("teaching.md", "exercise.yaml"),

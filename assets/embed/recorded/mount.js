@@ -3,27 +3,40 @@ import { SETTINGS, SOURCES, inheritedLanguage, isOn, playerParameters } from "..
 import { lacksApp, simulatorLink, siteUrl } from "../site.js";
 import { RecordedFigure } from "./figure.js";
 
-/** The attributes that ask for another run than the recorded one, or for another pace. */
-const ENGINE_ATTRIBUTES = [...SOURCES.filter((name) => name !== "link"), ...SETTINGS, "speed"];
+/** The attributes that ask for another run than the recorded one. */
+const RUN_ATTRIBUTES = [...SOURCES.filter((name) => name !== "link"), ...SETTINGS];
 
-/** @param {HTMLElement} element */
-export function usesRecording(element) {
-  const isLive = isOn(element.getAttribute("live")) || ENGINE_ATTRIBUTES.some((name) => element.hasAttribute(name));
-  return element.hasAttribute("recording") && !isLive;
+/**
+ * @param {HTMLElement} element
+ * @param {boolean} hasLiveFailed
+ */
+const canGoLive = (element, hasLiveFailed) => !hasLiveFailed && !lacksApp(siteUrl(element));
+
+/**
+ * A recording also stands in for a live player that the site doesn't have.
+ *
+ * @param {HTMLElement} element
+ * @param {boolean} hasLiveFailed
+ */
+export function usesRecording(element, hasLiveFailed) {
+  if (RUN_ATTRIBUTES.some((name) => element.hasAttribute(name))) return false;
+  const prefersLive = isOn(element.getAttribute("live")) || element.hasAttribute("speed");
+  return !prefersLive || !canGoLive(element, hasLiveFailed);
 }
 
 /**
  * @param {HTMLElement} element
  * @param {import("./format.js").Recording} recording
+ * @param {boolean} hasLiveFailed
  * @returns {string | undefined} Why the recording isn't what the page asks for.
  */
-export function mismatch(element, { range, lang, runs }) {
+export function mismatch(element, { range, lang, runs }, hasLiveFailed) {
   if (["start", "stop"].some((name, index) => element.getAttribute(name) !== range[index])) {
     return "{{page-embed-other-range}}";
   }
   // The live figure speaks the page's language, but it has no choices.
   const language = inheritedLanguage(element) ?? lang;
-  if (language !== lang && runs.length === 1 && !lacksApp(siteUrl(element))) {
+  if (language !== lang && runs.length === 1 && canGoLive(element, hasLiveFailed)) {
     return "{{page-embed-other-language}}".replace("{language}", language);
   }
 }

@@ -4,9 +4,11 @@
 //! Its tests are in `crates/formats/tests`, which saves a test executable.
 
 mod authoring_warnings;
+mod button_press;
 pub mod embed;
 mod export_span;
 pub mod report;
 
 pub use authoring_warnings::{authoring_warnings, with_authoring_warnings};
+pub use button_press::{PressError, press_button, unpressed_button_note};
 pub use export_span::{SpanKind, SpanRequest, still_player};

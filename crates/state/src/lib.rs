@@ -10,6 +10,7 @@ pub mod grading;
 pub mod job_queue;
 pub mod lab;
 pub mod lesson;
+pub mod load_queue;
 pub mod open_run;
 mod read_lease;
 pub mod scenario_menu;

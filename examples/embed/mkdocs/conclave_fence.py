@@ -5,6 +5,7 @@ It needs pymdown-extensions 10 or later.
 """
 
 import html
+import logging
 import re
 import subprocess
 import sys
@@ -21,10 +22,12 @@ try:
 except ImportError:
     PluginError = Exception
 
-# The URL of the Conclave web app, either absolute or relative to the site root. Figures have no link to it if this is empty.
+# The URL of the Conclave web app, either absolute or relative to the site root. It is ignored if only the script is there.
 SITE = "conclave/"
 NPM_PROGRAM = Path(__file__).parent / "node_modules/conclave/npm/conclave.mjs"
 COMMAND = ["node", str(NPM_PROGRAM)] if NPM_PROGRAM.exists() else ["conclave-cli"]
+# `mkdocs build --strict` counts the warnings of the loggers below "mkdocs".
+LOG = logging.getLogger("mkdocs.plugins.conclave")
 
 # A fence's indentation and quote markers, the fence itself, and the text that follows it.
 FENCE = re.compile(r"([ \t>]*)(`{3,}(?=[^`]*$)|~{3,})(.*)")
@@ -97,8 +100,8 @@ def simulation(source, language, css_class, options, md, **_):
 
 
 def render(source, opening, md):
-    path, markdown, depth = current_page(md)
-    site = SITE if not SITE or SITE.startswith("/") or "://" in SITE else "../" * depth + SITE
+    docs, path, markdown, depth = current_page(md)
+    site = site_url(docs, depth)
     fence_line = find_fence_line(markdown, opening, source)
     # If the block came from a snippet or a macro, count lines from the start of the block.
     name = path if fence_line else f"{path} (included block)"
@@ -110,19 +113,31 @@ def render(source, opening, md):
         raise BlockError(f"Could not run {COMMAND[0]}: {error}. {INSTALL_HINT}") from error
     if result.returncode:
         raise BlockError(result.stderr.strip())
-    sys.stderr.write(result.stderr)
+    for warning in result.stderr.splitlines():
+        LOG.warning(warning)
     return result.stdout
 
 
+def site_url(docs: Path, depth: int) -> str:
+    """Returns the web app's URL for a page `depth` directories below the site root, or "" if the site doesn't host it."""
+    if not SITE or SITE.startswith("/") or "://" in SITE:
+        return SITE
+    copy = docs / SITE
+    has_only_script = (copy / "embed.js").exists() and not (copy / "index.html").exists()
+    return "" if has_only_script else "../" * depth + SITE
+
+
 def current_page(md):
-    """Returns the page's path, its Markdown, and the number of directories between its links' base and the site root."""
+    """Returns the docs directory, the page's path, its Markdown, and how far below the site root its links' base is."""
     if "relpath" in md.treeprocessors:
         file = md.treeprocessors["relpath"].file
-        return file.src_uri, file.content_string, file.url.removeprefix("./").count("/")
+        docs = Path(md.treeprocessors["relpath"].config.docs_dir)
+        return docs, file.src_uri, file.content_string, file.url.removeprefix("./").count("/")
     # Zensical resolves the links in raw HTML against the Markdown file.
     context = md.preprocessors["rendering_context"]
-    file = Path(context.config["root_dir"], context.config["docs_dir"], context.page.path)
-    return context.page.path, file.read_text(encoding="utf-8"), context.page.path.count("/")
+    docs = Path(context.config["root_dir"], context.config["docs_dir"])
+    path = context.page.path
+    return docs, path, (docs / path).read_text(encoding="utf-8"), path.count("/")
 
 
 def find_fence_line(markdown, opening, source):

@@ -1,5 +1,6 @@
 """A Sphinx extension whose `conclave` directive turns a scenario into a simulation. Its argument holds the options."""
 
+import re
 import subprocess
 from pathlib import Path
 
@@ -27,7 +28,9 @@ class ConclaveDirective(SphinxDirective):
         gap = self.content_offset - (0 if "myst" in type(self.state).__module__ else self.lineno)
         # Blank lines keep the line numbers in error messages right.
         text = "\n" * max(gap, 0) + "\n".join(self.content)
-        return [simulation(scenario=text, options=" ".join(self.arguments), file=file, above=line)]
+        # Sphinx indexes the text in the document tree, and never sees the HTML.
+        captions = nodes.Text(" ".join(re.findall(r'caption"?:(.*)', text)))
+        return [simulation("", captions, scenario=text, options=" ".join(self.arguments), file=file, above=line)]
 
 
 def write_html(translator, node):

@@ -3,12 +3,13 @@
 //! A separate simulation watches the run, so captions can't affect the one that is being played.
 
 use super::bounded_seek::{is_overloaded, step_budget};
-use super::placeholders::{CaptionValues, Placeholder};
+use super::line_times::Sequence;
+use super::placeholders::CaptionValues;
 use super::recording::Recording;
 use super::scheduler::{NextStep, Scheduler};
-use crate::scenarios::{Condition, ScriptLine, Trigger};
+use crate::scenarios::{FigureButton, ScriptLine};
 use crate::sim::sort_by_key;
-use crate::sim::{END_OF_TIME, Fault, Micros, Simulation, StreamKind, process_stream};
+use crate::sim::{END_OF_TIME, Fault, Micros};
 
 /// A caption stops waiting for its condition after this many simulation steps in which no action was scheduled.
 pub(super) const MAX_WAITING_STEPS: u64 = 50_000;
@@ -67,6 +68,11 @@ impl Recording {
         self.actions.iter().filter(|action| self.is_button_press(&action.fault)).map(|action| action.at).collect()
     }
 
+    /// The figure's button, unless the run already contains a press.
+    pub fn unpressed_button(&self) -> Option<&FigureButton> {
+        self.scenario.button().filter(|_| self.button_presses().is_empty())
+    }
+
     fn is_button_press(&self, fault: &Fault) -> bool {
         self.scenario.button_actions().last() == Some(fault)
     }
@@ -79,7 +85,7 @@ fn find_cues(recording: &Recording) -> Option<Vec<Cue>> {
     if scenario.captions.is_empty() && presses_left == 0 {
         return None;
     }
-    let (mut sim, mut scheduler) = (scenario.open().ok()?, Scheduler::new(recording));
+    let (mut sim, mut scheduler) = (scenario.open_for_captions(0).ok()?, Scheduler::new(recording));
     let mut sequence = Sequence::new(scenario.script_lines(), None, scenario.seed);
     let (mut cues, mut last_change, mut waiting_steps) = (Vec::new(), 0, 0);
     loop {
@@ -92,17 +98,18 @@ fn find_cues(recording: &Recording) -> Option<Vec<Cue>> {
             || scheduler.steps >= step_budget(recording)
             || is_overloaded(sim.as_ref());
         let Some((at, step)) = next.filter(|_| !is_done && !is_over_limit) else { break };
+        let first_event = sim.event_count();
         if scheduler.execute(sim.as_mut(), actions, (at, step)).leadership {
             last_change = at;
         }
         waiting_steps = if scheduler.has_scheduled_action(actions) { 0 } else { waiting_steps + 1 };
         match step {
-            NextStep::Script(entry) => sequence.record_action(entry, at),
+            NextStep::Script(entry) => sequence.record_action(entry, sim.as_ref(), first_event),
             NextStep::User
                 if presses_left > 0 && recording.is_button_press(&actions[scheduler.next_action - 1].fault) =>
             {
                 presses_left -= 1;
-                cues.extend(sequence.cues().filter(|cue| cue.at <= at));
+                cues.extend(sequence.cues().filter(|(cue, _)| cue.at <= at));
                 sequence =
                     Sequence::new(after_press.iter().map(ScriptLine::Caption).collect(), Some(at), scenario.seed);
             }
@@ -110,92 +117,9 @@ fn find_cues(recording: &Recording) -> Option<Vec<Cue>> {
         }
     }
     cues.extend(sequence.cues());
-    for cue in &mut cues {
-        cue.text = CaptionValues::at(sim.as_ref(), cue.at).fill(&cue.text);
-    }
-    Some(cues)
-}
-
-/// The lines of the script, or the captions that follow one press of the button.
-pub(super) struct Sequence<'a> {
-    lines: Vec<ScriptLine<'a>>,
-    /// The time of each line, once it is known. A caption's time may lie ahead of the simulation.
-    pub(super) times: Vec<Option<Micros>>,
-    /// The indexes of the lines that are actions, and of the captions whose time is still unknown.
-    pub(super) actions: Vec<usize>,
-    pub(super) waiting: Vec<usize>,
-    pressed_at: Option<Micros>,
-    seed: u64,
-}
-
-impl<'a> Sequence<'a> {
-    pub(super) fn new(lines: Vec<ScriptLine<'a>>, pressed_at: Option<Micros>, seed: u64) -> Sequence<'a> {
-        let (actions, waiting) = (0..lines.len()).partition(|&index| matches!(lines[index], ScriptLine::Action(_)));
-        Sequence { times: vec![None; lines.len()], lines, actions, waiting, pressed_at, seed }
-    }
-
-    pub(super) fn record_action(&mut self, entry: usize, at: Micros) {
-        if let Some(&line) = self.actions.get(entry) {
-            self.times[line] = Some(at);
-        }
-    }
-
-    /// Times the captions that can be timed, given that `sim` stays as it is until `next_step`. A role or a status last
-    /// changed at `last_change`.
-    pub(super) fn observe(&mut self, sim: &dyn Simulation, last_change: Micros, next_step: Micros) {
-        let mut waiting = std::mem::take(&mut self.waiting);
-        waiting.retain(|&line| {
-            self.times[line] = self.time_of(line, sim, last_change, next_step);
-            self.times[line].is_none()
-        });
-        self.waiting = waiting;
-    }
-
-    fn time_of(&self, line: usize, sim: &dyn Simulation, last_change: Micros, next_step: Micros) -> Option<Micros> {
-        let start = self.pressed_at.unwrap_or(0);
-        let previous = line.checked_sub(1).map_or(Some(start), |previous| self.times[previous]);
-        // Script entries number their random streams from 0 up.
-        let sample = |low, high| process_stream(self.seed, StreamKind::Script, !(line as u16)).between(low, high);
-        match self.lines[line].trigger() {
-            Trigger::At(low, high) => Some(start.saturating_add(sample(low, high))),
-            Trigger::After(low, high) => Some(previous?.saturating_add(sample(low, high))),
-            Trigger::When(Condition::Quiet(duration)) => {
-                Some(previous?.max(last_change).saturating_add(duration)).filter(|&due| due < next_step)
-            }
-            Trigger::When(condition) => {
-                let at = previous?.max(sim.now());
-                let has_come = at == sim.now() || at < next_step;
-                let since = self.anchor_time(line);
-                let tenures = sim.facts().tenures();
-                let prior_tenures = since.map_or(0, |since| tenures.partition_point(|tenure| tenure.from <= since));
-                (has_come && condition.holds_since(sim, prior_tenures, since)).then_some(at)
-            }
-        }
-    }
-
-    /// The time up to which a condition ignores elections and writes: that of the closest earlier line with an `at` or
-    /// `when` trigger, or else of the press.
-    pub(super) fn anchor_time(&self, line: usize) -> Option<Micros> {
-        let anchor = (0..line).rfind(|&earlier| !matches!(self.lines[earlier].trigger(), Trigger::After(..)));
-        anchor.map_or(self.pressed_at, |anchor| self.times[anchor])
-    }
-
-    /// Whether a caption that appears at `time` or later has a placeholder.
-    fn has_placeholder_from(&self, time: Micros) -> bool {
-        self.lines.iter().zip(&self.times).any(|(line, &at)| match line {
-            ScriptLine::Caption(caption) => at >= Some(time) && Placeholder::find_all(&caption.text).next().is_some(),
-            ScriptLine::Action(_) => false,
-        })
-    }
-
-    fn cues(&self) -> impl Iterator<Item = Cue> {
-        self.lines.iter().zip(&self.times).filter_map(|(line, &at)| match line {
-            ScriptLine::Caption(caption) => Some(Cue {
-                at: at?,
-                text: caption.text.clone(),
-                has_condition: matches!(caption.trigger, Trigger::When(_)),
-            }),
-            ScriptLine::Action(_) => None,
-        })
-    }
+    let fill = |(cue, transition): (Cue, _)| Cue {
+        text: CaptionValues::at(sim.as_ref(), cue.at, transition).fill(&cue.text),
+        ..cue
+    };
+    Some(cues.into_iter().map(fill).collect())
 }

@@ -9,6 +9,7 @@ mod captions;
 mod checkpoints;
 mod fast_forward;
 pub mod headless;
+mod line_times;
 mod milestone_navigation;
 mod milestones;
 mod placeholders;

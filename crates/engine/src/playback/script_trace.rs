@@ -1,10 +1,12 @@
 //! Finds out what comes of each line of a script, so that authors can be warned about those that do nothing.
 
 use super::bounded_seek::is_overloaded;
-use super::captions::{MAX_WAITING_STEPS, Sequence};
+use super::captions::MAX_WAITING_STEPS;
+use super::line_times::Sequence;
 use super::recording::{Recording, UserAction};
 use super::scheduler::{NextStep, Scheduler};
 use crate::scenarios::ScriptLine;
+use crate::sim::facts::Transition;
 use crate::sim::{END_OF_TIME, EventId, EventKind, Fault, Kernel, Micros, ProcessId, Reason, Simulation, Status};
 
 /// Enough history for the events of one action.
@@ -34,6 +36,8 @@ pub struct LineOutcome {
     /// The process that the action hit.
     pub target: Option<ProcessId>,
     pub no_effect: Option<NoEffect>,
+    /// The transition that its entry waited for.
+    pub transition: Option<Transition>,
 }
 
 pub struct ScriptTrace {
@@ -75,7 +79,7 @@ fn trace(
     max_steps: u64,
 ) -> Option<(ScriptTrace, LineOutcome)> {
     let Recording { scenario, actions } = recording;
-    let (mut sim, mut scheduler) = (scenario.open_with_history(HISTORY_CAPACITY).ok()?, Scheduler::new(recording));
+    let (mut sim, mut scheduler) = (scenario.open_for_captions(HISTORY_CAPACITY).ok()?, Scheduler::new(recording));
     let (mut outcomes, mut press) = (vec![LineOutcome::default(); lines.len()], LineOutcome::default());
     let mut sequence = Sequence::new(lines, pressed_at, scenario.seed);
     let (mut actions_left, mut last_change, mut waiting_steps) = (sequence.actions.len(), 0, 0);
@@ -102,7 +106,7 @@ fn trace(
         waiting_steps = if scheduler.has_scheduled_action(actions) { 0 } else { waiting_steps + 1 };
         match step {
             NextStep::Script(entry) if pressed_at.is_none() => {
-                sequence.record_action(entry, at);
+                sequence.record_action(entry, sim.as_ref(), first_event);
                 outcomes[sequence.actions[entry]] = latest_action(sim.as_ref(), first_event, faults_before);
                 actions_left -= 1;
             }
@@ -111,7 +115,8 @@ fn trace(
         }
     }
     for (line, outcome) in outcomes.iter_mut().enumerate() {
-        outcome.at = sequence.times[line];
+        outcome.at = sequence.shown_at(line);
+        outcome.transition = sequence.transition_of(line);
         outcome.since = if outcome.at.is_none() { sequence.anchor_time(line) } else { None };
     }
     Some((ScriptTrace { lines: outcomes, sim, is_cut_short: scheduler.has_scheduled_action(actions) }, press))
@@ -149,5 +154,5 @@ fn latest_action(sim: &dyn Simulation, first_event: EventId, network_faults_befo
         }
         _ => reason.filter(|reason| UNSUPPORTED.contains(&reason.0)).map(|_| NoEffect::Unsupported),
     };
-    LineOutcome { at: Some(action.at), since: None, target: action.target, no_effect }
+    LineOutcome { at: Some(action.at), target: action.target, no_effect, ..LineOutcome::default() }
 }

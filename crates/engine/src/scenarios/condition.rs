@@ -1,7 +1,8 @@
 //! Conditions that a script entry can wait for. They are evaluated after every event.
 
 use crate::sim::cluster::term_and_role::{Role, Term};
-use crate::sim::{Job, Micros, Node, ProcessId, Simulation, VoterStatus, WorkerStage, WriteOutcome};
+use crate::sim::facts::TransitionKind;
+use crate::sim::{Job, Micros, Node, NodeSet, ProcessId, Simulation, VoterStatus, WorkerStage, WriteOutcome};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Condition {
@@ -36,6 +37,8 @@ pub enum Condition {
     RunClaimed,
     /// A running scheduler has called the billing service, and hasn't recorded the result yet.
     InvoiceSent,
+    /// Since the previous entry, this has happened to each of the nodes or, if there are none, to the cluster.
+    Transition(TransitionKind, NodeSet),
 }
 
 /// The conditions without parameters, as spelled in scenario files.
@@ -55,7 +58,7 @@ pub const NAMED_CONDITIONS: &[(&str, Condition)] = &[
 
 impl Condition {
     /// Whether the condition holds now. `Elected` ignores the run's first `prior_tenures` periods of leadership.
-    /// `Quiet` depends on elapsed time, which the caller must track, and is always false here.
+    /// `Quiet` and `Transition` depend on when the wait began, which the caller must track, and are always false here.
     pub fn holds(self, simulation: &dyn Simulation, prior_tenures: usize) -> bool {
         let facts = simulation.facts();
         match self {
@@ -78,7 +81,7 @@ impl Condition {
             Condition::InvoiceSent => {
                 has_scheduler(simulation, |stage| matches!(stage, WorkerStage::Processing { finishes: true, .. }))
             }
-            Condition::Quiet(_) => false,
+            Condition::Quiet(_) | Condition::Transition(..) => false,
         }
     }
 

@@ -211,9 +211,7 @@ impl Scenario {
     /// # Errors
     /// Fails if a value is out of range or refers to something that does not exist.
     pub fn open(&self) -> Result<Box<dyn Simulation>, ScenarioError> {
-        self.check_ranges()?;
-        self.check_system()?;
-        self.algorithm.open(self)
+        self.open_with_history(0)
     }
 
     /// Creates the simulation and records its facts and events, retaining the last `history_limit` events.
@@ -221,7 +219,28 @@ impl Scenario {
     /// # Errors
     /// Fails if a value is out of range or refers to something that does not exist.
     pub fn open_with_history(&self, history_limit: usize) -> Result<Box<dyn Simulation>, ScenarioError> {
-        let mut simulation = self.open()?;
+        self.open_tracking(history_limit, false)
+    }
+
+    /// Like `open_with_history`, for timing the captions.
+    pub(crate) fn open_for_captions(&self, history_limit: usize) -> Result<Box<dyn Simulation>, ScenarioError> {
+        let mut captions = self.captions.iter().chain(self.button().map_or(&[][..], |button| &button.captions));
+        self.open_tracking(history_limit, captions.any(|caption| caption.trigger.transition().is_some()))
+    }
+
+    fn open_tracking(
+        &self,
+        history_limit: usize,
+        needs_transitions: bool,
+    ) -> Result<Box<dyn Simulation>, ScenarioError> {
+        self.check_ranges()?;
+        self.check_system()?;
+        let mut simulation = self.algorithm.open(self)?;
+        if needs_transitions || self.script.iter().any(|entry| entry.trigger.transition().is_some()) {
+            simulation.track_transitions();
+        } else if history_limit == 0 {
+            return Ok(simulation);
+        }
         simulation.enable_history(history_limit);
         simulation.restart(self.seed);
         Ok(simulation)

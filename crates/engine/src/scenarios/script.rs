@@ -1,6 +1,7 @@
 //! Scripts: actions that are scheduled before the run starts.
 
 use super::condition::Condition;
+use crate::sim::facts::TransitionKind;
 use crate::sim::{Fault, Micros};
 
 /// When a script entry runs. Times are drawn uniformly from an inclusive range, using the entry's own random stream.
@@ -12,6 +13,13 @@ pub enum Trigger {
     After(Micros, Micros),
     /// Runs a script entry as soon as the previous entry has run and the given condition holds.
     When(Condition),
+}
+
+impl Trigger {
+    /// The kind of transition that it waits for.
+    pub fn transition(self) -> Option<TransitionKind> {
+        if let Trigger::When(Condition::Transition(kind, _)) = self { Some(kind) } else { None }
+    }
 }
 
 /// One action in a script, with its trigger.

@@ -2,6 +2,7 @@
 
 use super::condition::Condition;
 use super::script::{Entry, Trigger};
+use crate::sim::facts::failovers::Mark;
 use crate::sim::{Changes, Initiator, Micros, Simulation, StreamKind, process_stream};
 use std::sync::Arc;
 
@@ -11,8 +12,8 @@ enum EntryState {
     Blocked,
     /// The script entry is scheduled to run at this simulated time.
     Due(Micros),
-    /// The script entry has been waiting for its `when` condition since this time.
-    Armed { since: Micros },
+    /// The script entry has been waiting for its `when` condition since the step in which the previous entry ran.
+    Armed { since: Mark },
     /// The entry ran at this time. `tenures` is the number of leadership periods that had started by then.
     Ran { at: Micros, tenures: usize },
 }
@@ -50,7 +51,7 @@ impl ScriptRunner {
                 _ => EntryState::Blocked,
             };
         }
-        self.schedule(0, 0);
+        self.schedule(0, Mark::default());
         self.update_next_due();
     }
 
@@ -60,6 +61,9 @@ impl ScriptRunner {
             return None;
         }
         (0..self.states.len()).find(|&index| match (self.states[index], self.script[index].trigger) {
+            (EntryState::Armed { since }, Trigger::When(Condition::Transition(kind, nodes))) => {
+                simulation.facts().awaited_transition(kind, nodes, since).is_some()
+            }
             (EntryState::Armed { .. }, Trigger::When(condition)) => {
                 let (tenures, since) = self.anchor(index);
                 condition.holds_since(simulation, tenures, since)
@@ -86,13 +90,14 @@ impl ScriptRunner {
     /// Injects the action of script entry `index`, schedules the next entry and returns what the action changed.
     pub fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Changes {
         let tenures = simulation.facts().tenures().len();
+        let mark = Mark { at: simulation.now(), event: simulation.event_count() };
         let changes = simulation.inject(Initiator::Script, &self.script[index].action);
         if let EntryState::Armed { .. } = self.states[index] {
             self.armed -= 1;
         }
         self.states[index] = EntryState::Ran { at: simulation.now(), tenures };
         self.observe(&changes, simulation.now());
-        self.schedule(index + 1, simulation.now());
+        self.schedule(index + 1, mark);
         self.update_next_due();
         changes
     }
@@ -109,15 +114,15 @@ impl ScriptRunner {
     }
 
     /// Sets the due time of a script entry whose predecessor has just run, or makes it wait for its condition.
-    fn schedule(&mut self, index: usize, now: Micros) {
+    fn schedule(&mut self, index: usize, previous: Mark) {
         let Some(entry) = self.script.get(index) else { return };
         match entry.trigger {
             Trigger::At(..) => {}
             Trigger::After(low, high) => {
-                self.states[index] = EntryState::Due(now.saturating_add(self.sample_time(index, low, high)));
+                self.states[index] = EntryState::Due(previous.at.saturating_add(self.sample_time(index, low, high)));
             }
             Trigger::When(_) => {
-                self.states[index] = EntryState::Armed { since: now };
+                self.states[index] = EntryState::Armed { since: previous };
                 self.armed += 1;
             }
         }
@@ -133,7 +138,7 @@ impl ScriptRunner {
         match (self.states[index], self.script[index].trigger) {
             (EntryState::Due(at), _) => at,
             (EntryState::Armed { since }, Trigger::When(Condition::Quiet(duration))) => {
-                since.max(self.last_change).saturating_add(duration)
+                since.at.max(self.last_change).saturating_add(duration)
             }
             _ => NEVER,
         }

@@ -78,6 +78,8 @@ pub(crate) struct Kernel {
     pub leadership: Leadership,
     pub history: History,
     pub facts: RecordedFacts,
+    /// Whether the facts include transitions. A script may depend on those, so such a run always has a history.
+    pub tracks_transitions: bool,
     pub flights: Vec<Flight>,
     pub recently_lost: VecDeque<Flight>,
     pub counts_by_kind: Vec<MessageCounts>,
@@ -135,6 +137,7 @@ impl Kernel {
             leadership: Leadership::default(),
             history: History::new(0),
             facts: RecordedFacts::default(),
+            tracks_transitions: false,
             flights: Vec::new(),
             recently_lost: VecDeque::new(),
             counts_by_kind: vec![MessageCounts::default(); kinds + STORE_KINDS.len()],

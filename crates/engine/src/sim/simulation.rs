@@ -17,6 +17,8 @@ use super::{DisableableRule, Field, InvariantStatus, Members, NodeSet, ProcessId
 pub(crate) trait HasKernel {
     fn kernel(&self) -> &Kernel;
     fn history_mut(&mut self) -> &mut History;
+    /// Follow this with `enable_history` and `restart`.
+    fn track_transitions(&mut self);
 }
 
 /// A simulated cluster that runs any algorithm.

@@ -5,6 +5,7 @@
 pub mod aliases;
 mod deserializer;
 mod did_you_mean;
+mod dismissal;
 mod error;
 mod experiment;
 pub mod field_path;
@@ -23,6 +24,7 @@ mod value_error;
 mod warnings;
 
 pub use did_you_mean::{closest_name, unknown_name_message};
+pub use dismissal::remove_dismissed;
 pub use error::{CodeProblem, DocumentError, ErrorList, Located, MAX_ERRORS, first_message};
 pub use experiment::custom::{AlgorithmPreset, BoundError, CustomExperiment, series_name};
 pub use experiment::{experiment_from_json, parse_experiment};

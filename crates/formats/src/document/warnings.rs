@@ -25,7 +25,9 @@ use conclave_text::{Words, printable, t};
 /// # Errors
 /// Fails if the document is invalid or isn't a scenario.
 pub fn validate_scenario(text: &str) -> Result<(Recording, Vec<DocumentError>), Vec<DocumentError>> {
-    parse_document_with(text, scenario_file_from_json).map(|file| (file.recording, file.warnings))
+    let mut file = parse_document_with(text, scenario_file_from_json)?;
+    super::remove_dismissed(&mut file.warnings, text);
+    Ok((file.recording, file.warnings))
 }
 
 /// Parses a scenario file without looking for warnings, which keeps that code out of an embed's download.

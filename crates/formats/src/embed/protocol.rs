@@ -126,6 +126,10 @@ pub enum CommandError {
 }
 
 impl Command {
+    pub fn is_seek(&self) -> bool {
+        matches!(self, Command::Seek(_) | Command::SeekEvent(_))
+    }
+
     /// Validates a message from the host page and converts it to a command.
     ///
     /// # Errors

@@ -1,6 +1,8 @@
 //! The binary encoding of a scenario and its user actions.
 
-use super::actions::{read_disk, read_fault, read_link_config, write_disk, write_fault, write_link_config};
+use super::actions::{
+    read_disk, read_fault, read_link_config, read_nodes, write_disk, write_fault, write_link_config, write_nodes,
+};
 use super::base64_checksum::MAX_LINK_CHARS;
 use super::code::{read_code, write_code};
 use super::codec::{Decoder, Encoder};
@@ -13,6 +15,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::scenarios::custom_code::CUSTOM_KEY;
 use conclave_engine::scenarios::{Condition, Entry, InitialState, Scenario, Trigger};
+use conclave_engine::sim::facts::TransitionKind;
 use conclave_engine::sim::{DiskConfig, END_OF_TIME};
 use conclave_text::title_and_summary;
 
@@ -182,6 +185,11 @@ fn write_condition(condition: Condition, encoder: &mut Encoder) {
         Condition::StoreCorrupted => encoder.write_u8(12),
         Condition::RunClaimed => encoder.write_u8(13),
         Condition::InvoiceSent => encoder.write_u8(14),
+        Condition::Transition(kind, nodes) => {
+            encoder.write_u8(15);
+            encoder.write_u8(kind as u8);
+            write_nodes(nodes, encoder);
+        }
         Condition::Working(writes) => {
             encoder.write_u8(10);
             encoder.write_varint(u64::from(writes));
@@ -204,6 +212,10 @@ fn read_condition(tag: u8, decoder: &mut Decoder<'_>) -> Condition {
         12 => Condition::StoreCorrupted,
         13 => Condition::RunClaimed,
         14 => Condition::InvoiceSent,
+        15 => match TransitionKind::ALL.get(usize::from(decoder.read_u8())) {
+            Some(&(kind, _)) => Condition::Transition(kind, read_nodes(decoder)),
+            None => decoder.fail_with(Condition::Elected),
+        },
         _ => decoder.fail_with(Condition::Elected),
     }
 }

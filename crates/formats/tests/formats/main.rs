@@ -31,5 +31,6 @@ mod shiviz;
 mod short_durations;
 mod story_warnings;
 mod system_hints;
+mod triggers;
 mod unicode_names;
 mod urls;

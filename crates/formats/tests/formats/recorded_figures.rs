@@ -10,10 +10,12 @@ const FAILOVER: &str = "algorithm: raft\nnodes: 3\nscript:\n  - { when: followed
 /// The header and the trailer that gzip adds to compressed data.
 const GZIP_OVERHEAD: usize = 18;
 
-/// The HTML and the warnings.
+const UNINDEXED: &str = " data-search-exclude=\"\" data-pagefind-ignore=\"\"";
+
+/// The HTML, without the marks for search indexes, and the warnings.
 fn render(text: &str, options: &str) -> (String, Vec<String>) {
     let (html, warnings) = Block { text, options }.html("/app/").unwrap_or_else(|errors| panic!("{errors:?}"));
-    (html, warnings.into_iter().map(|warning| warning.message).collect())
+    (html.replace(UNINDEXED, ""), warnings.into_iter().map(|warning| warning.message).collect())
 }
 
 fn failover(figure: &str) -> String {
@@ -115,14 +117,46 @@ fn a_figure_of_steps_tells_each_one_and_stops_at_the_last() {
     assert_eq!((captions.len(), captions[2]), (5, "Step 3: N2 votes for N1."));
 }
 
+#[test]
+fn without_a_site_every_block_is_recorded_and_keeps_its_live_player() {
+    for (text, options) in [(FAILOVER, ""), ("raft-split-vote", ""), (&failover("{}"), "speed=1/50")] {
+        let (html, warnings) = Block { text, options }.html("").expect("valid");
+        assert!(is_recorded(&html) && !html.contains("<pre") && warnings.is_empty(), "{text}: {warnings:?}");
+        let (live_attributes, _) = html.split_once(" live=\"true\"").expect("the element prefers the live player");
+        assert!(render(text, options).0.starts_with(live_attributes));
+    }
+    let (figure, _) = Block { text: &failover("{}"), options: "" }.html("").expect("valid");
+    assert!(!figure.contains(" live="));
+}
+
+#[test]
+fn a_warning_can_be_dismissed_on_its_line() {
+    let count = |first: &str| {
+        let text = format!("algorithm: raft\nscript:\n{first}\n  - {{ at: 2s, resume: 1 }}");
+        render(&text, "").1.len()
+    };
+    assert_eq!(count("  - { at: 1s, heal: true }"), 2);
+    assert_eq!(count("  - { at: 1s, heal: true } # ignore-warning: on purpose"), 1);
+    assert_eq!(count("  # ignore-warning\r\n  - { at: 1s, heal: true }"), 1);
+    assert_eq!(count("  - { at: 1s, heal: true, caption: \"See # ignore-warning\" }"), 2);
+}
+
 mod long {
     use super::*;
+
+    #[test]
+    fn without_a_site_a_long_story_is_a_still_with_its_captions_and_a_reason() {
+        let text = "algorithm: raft\nscript: [{ at: 1s, caption: Calm }, { at: 10min, crash: leader, caption: Gone }]";
+        let (html, warnings) = Block { text, options: "" }.html("").expect("valid");
+        assert!(!is_recorded(&html) && html.contains("conclave-still") && items(&html).len() == 2);
+        assert!(warnings[0].message.contains("a still with its captions: the story has too many messages"));
+    }
 
     #[test]
     fn a_figure_that_cannot_be_recorded_is_live_with_a_warning() {
         let long = "algorithm: raft\nnodes: 15\nuntil: 600s\nscript: [{ at: 1s, caption: Calm }]\nfigure: {}";
         let useless_button = "algorithm: raft\nfigure: { button: { label: Wake, resume: 1 } }";
-        for (text, expected) in [(long, "too long to record"), (useless_button, "the button has no effect at")] {
+        for (text, expected) in [(long, "too many messages"), (useless_button, "the button has no effect at")] {
             let (html, warnings) = render(text, "");
             let is_expected = |warning: &String| warning.contains(expected);
             assert!(!is_recorded(&html) && warnings.iter().any(is_expected), "{warnings:?}");

@@ -2,7 +2,7 @@
 //! names the cause.
 
 use conclave_formats::RunSource;
-use conclave_output::report::{describe_controls, describe_run, story_end};
+use conclave_output::report::{describe_controls, describe_run, long_run_note, story_end};
 use conclave_output::with_authoring_warnings;
 
 const LEASE: &str = "algorithm: lease\nnodes: [a, b]\n";
@@ -158,4 +158,14 @@ mod long {
             assert_warns(&lease(fields, entries), &["this caption never appears", expected]);
         }
     }
+}
+
+#[test]
+fn a_very_long_run_is_announced() {
+    let note = |until: &str| {
+        let source = source(&format!("algorithm: raft\nnodes: 25\nuntil: {until}"));
+        long_run_note(&source.recordings[0], source.until?)
+    };
+    assert!(note("900000s").is_some_and(|note| note.contains("million simulation steps")));
+    assert_eq!(note("10min"), None);
 }

@@ -17,14 +17,21 @@ use conclave_text::t;
 pub(super) struct PageFigure {
     /// The value of the `recording` attribute, unless the figure is live.
     pub recording: Option<String>,
+    /// Whether the element plays the recording only if the site has no live player.
+    pub prefers_live: bool,
     /// The element's content.
     pub html: String,
     pub warning: Option<DocumentError>,
 }
 
 impl PageFigure {
-    /// `embed` must have been made from `source` and `options`. If `site` is empty, the figure has no link.
+    /// `embed` must have been made from `source` and `options`. If `site` is empty, the figure has no link, and is
+    /// recorded even if its block asks for the live player.
     pub fn new(embed: &Embed, source: &RunSource, site: &str, options: &BlockOptions) -> PageFigure {
+        let mut source = source.clone();
+        source.until = source.figure_end();
+        source.recordings[0].scenario.figure.get_or_insert_default();
+        let source = &source;
         let choices = source.choices();
         let (choices_label, default_run) = choices.as_ref().map_or(("", 0), |it| (it.label.as_str(), it.default));
         let sources: Vec<(&str, &RunSource)> = match &choices {
@@ -48,14 +55,18 @@ impl PageFigure {
             Ok(FigureRun { label: label.to_owned(), link, description, story, poster })
         };
         let runs: Result<Vec<FigureRun>, RecordError> = sources.iter().enumerate().map(plan).collect();
-        let info = FigureInfo { choices_label, default_run, range: ["start", "stop"].map(|name| options.get(name)) };
+        let info =
+            FigureInfo { choices_label, default_run, range: ["start", "stop"].map(|name| embed.attribute(name)) };
+        let is_live = needs_engine(source, options);
         let recording = match &runs {
-            _ if needs_engine(source, options) => None,
+            _ if is_live && !site.is_empty() => None,
             Ok(runs) => Some(record(runs, &info)),
             Err(error) => Some(Err(error.clone())),
         };
         let warning = match &recording {
-            Some(Err(error)) => Some(error.to_string()),
+            Some(Err(_)) if is_live => None,
+            Some(Err(reason)) if site.is_empty() => Some(t!("figure-becomes-still", reason)),
+            Some(Err(reason)) => Some(t!("figure-becomes-live", reason)),
             None if choices.is_some() => Some(t!("figure-live-choices").to_owned()),
             _ => None,
         };
@@ -78,8 +89,12 @@ impl PageFigure {
         };
         let mut lists: Vec<CaptionList> = runs.iter().enumerate().map(list).collect();
         if lists.is_empty() {
-            let lines = caption_lines(embed.captions(), 0, Micros::MAX, Some(sim.now()));
-            lists.push(CaptionList { label: String::new(), is_pictured: true, lines });
+            lists.extend(sources.iter().enumerate().map(|(index, &(label, source))| {
+                let pictured = (index == default_run).then(|| sim.now());
+                let end = source.figure_end().unwrap_or(Micros::MAX);
+                let lines = caption_lines(&CaptionTrack::resolve(&source.recordings[0]), 0, end, pictured);
+                CaptionList { label: label.to_owned(), is_pictured: pictured.is_some(), lines }
+            }));
         }
         let stage = FigureStage::new(&source.recordings[0].scenario);
         let heights = runs.iter().map(|run| FigureStage::new(&run.story.recording.scenario).height());
@@ -91,6 +106,7 @@ impl PageFigure {
             FigureContent { sim, stage, alt: &embed.describe(sim), choices_label, lists: &lists, player_size, href };
         PageFigure {
             recording: recording.and_then(Result::ok),
+            prefers_live: is_live || !embed.is_figure(),
             html: content.html(),
             warning: warning.map(|message| DocumentError::at_line(1, message)),
         }

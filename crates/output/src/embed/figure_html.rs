@@ -15,6 +15,8 @@ const LINE_PX: f64 = 24.0;
 /// The number of characters in a line of text on a phone.
 const PHONE_LINE_CHARS: usize = 38;
 const CAPTIONS_CLASS: &str = " class=\"conclave-captions\"";
+/// Keeps an element out of the search index in Material for MkDocs, Zensical and Pagefind.
+const UNINDEXED: &str = " data-search-exclude=\"\" data-pagefind-ignore=\"\"";
 
 /// One item of the list below the still.
 #[derive(Default)]
@@ -54,7 +56,7 @@ impl FigureContent<'_> {
         };
         let link = self.href.map(|href| {
             let [href, text] = [href, t!("figure-open")].map(escape_html);
-            format!("<div class=\"conclave-link\"><a href=\"{href}\">{text}</a></div>")
+            format!("<div class=\"conclave-link\"{UNINDEXED}><a href=\"{href}\">{text}</a></div>")
         });
         [Some(self.still()), list, link].into_iter().flatten().collect::<Vec<String>>().join("\n")
     }
@@ -90,7 +92,7 @@ impl FigureContent<'_> {
         let picture = inline_still(self.sim, &options).replace('{', "&#123;").replace('}', "&#125;");
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"conclave-still\" role=\"img\" aria-label=\"{}\" \
-             width=\"100%\" height=\"{}\" direction=\"ltr\"><svg viewBox=\"0 0 {width} {height}\" width=\"100%\" \
+             width=\"100%\" height=\"{}\" direction=\"ltr\"{UNINDEXED}><svg viewBox=\"0 0 {width} {height}\" width=\"100%\" \
              height=\"{height}\" overflow=\"visible\">{picture}</svg></svg>",
             escape_html(self.alt),
             height.max(self.player_height() - self.text_height()).ceil(),
@@ -144,5 +146,5 @@ fn direction(text: &str) -> &'static str {
 }
 
 fn pictured_mark(is_pictured: bool) -> String {
-    if is_pictured { format!(" <i>{}</i>", t!("figure-pictured")) } else { String::new() }
+    if is_pictured { format!(" <i{UNINDEXED}>{}</i>", t!("figure-pictured")) } else { String::new() }
 }

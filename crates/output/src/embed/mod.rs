@@ -9,6 +9,6 @@ mod site_job;
 mod still;
 
 pub use block_options::{BlockOptions, OPTIONS_LINE};
-pub use scenario_html::{Block, Checked};
+pub use scenario_html::{Block, Checked, recording_warning};
 pub use site_job::run_site_job;
 pub use still::{Embed, Still};

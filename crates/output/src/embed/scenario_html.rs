@@ -4,7 +4,7 @@ use super::block_options::BlockOptions;
 use super::still::{Embed, Still};
 use crate::authoring_warnings::with_authoring_warnings;
 use conclave_engine::sim::Micros;
-use conclave_formats::document::DocumentError;
+use conclave_formats::document::{DocumentError, remove_dismissed};
 use conclave_formats::embed::escape_html;
 use conclave_formats::url::percent_encode;
 use conclave_formats::{RunSource, RunSourceError};
@@ -53,6 +53,7 @@ impl Block<'_> {
             warnings.extend(embed.record_figure(&source, site, &options));
         }
         warnings.extend(source.warnings);
+        remove_dismissed(&mut warnings, self.text);
         Ok((embed, warnings))
     }
 
@@ -84,6 +85,15 @@ impl Block<'_> {
             },
         )
     }
+}
+
+/// The warning that a site build gives if `source` has captions or is a figure, but can't be recorded.
+pub fn recording_warning(source: &RunSource) -> Option<DocumentError> {
+    if !source.recordings[0].scenario.is_narrated() {
+        return None;
+    }
+    let options = BlockOptions::default();
+    Embed::new(source, "", &options, None).map_or_else(Some, |mut embed| embed.record_figure(source, "", &options))
 }
 
 impl Embed {

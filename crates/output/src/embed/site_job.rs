@@ -1,14 +1,15 @@
 //! The jobs that the npm package gives the WebAssembly module. `npm/engine.mjs` describes their fields and results.
 
 use super::block_options::option_problem;
-use super::scenario_html::{Block, Checked};
+use super::scenario_html::{Block, Checked, recording_warning};
 use super::still::Still;
+use crate::button_press::{press_button, unpressed_button_note};
 use crate::export_span::{SpanKind, SpanRequest, still_player};
-use crate::report::{describe_captions, describe_controls, describe_run, story_end};
+use crate::report::{describe_captions, describe_controls, describe_run, long_run_note, story_end};
 use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::RunSource;
-use conclave_formats::document::{DocumentError, parse_duration};
+use conclave_formats::document::{DocumentError, parse_duration, remove_dismissed};
 use conclave_formats::syntax::encoding_and_file_type::decode_text;
 use conclave_render::Theme;
 use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_animation, export_snapshot};
@@ -28,6 +29,7 @@ struct Job {
     choice: Option<String>,
     stills: Vec<StillOptions>,
     record: bool,
+    press: bool,
 }
 
 #[derive(Deserialize, Default)]
@@ -41,6 +43,8 @@ enum Output {
     Animation,
     Text,
     Captions,
+    Check,
+    Length,
 }
 
 #[derive(Deserialize, Default)]
@@ -119,7 +123,25 @@ impl Job {
                 source.checked_url().map_err(|error| vec![DocumentError::at_line(1, error)])?;
                 Ok((Value::Text(source.absolute_url(&self.site)), source.warnings))
             }
-            Output::Svg | Output::Animation => self.svg(&self.chosen_source(block)?, at),
+            Output::Svg | Output::Animation => {
+                let mut source = self.chosen_source(block)?;
+                if self.press {
+                    press_button(&mut source).map_err(failure)?;
+                }
+                self.svg(&source, at)
+            }
+            Output::Check => {
+                let (_, mut warnings) = block.embed("", None)?;
+                warnings.extend(recording_warning(&block.source()?));
+                remove_dismissed(&mut warnings, text);
+                Ok((Value::Text(String::new()), warnings))
+            }
+            Output::Length => {
+                let source = RunSource::parse(text).map_err(failure)?;
+                let until = parse_time("until", self.to.as_deref())?.or(source.figure_end());
+                let note = until.and_then(|until| long_run_note(&source.recordings[0], until));
+                Ok((Value::Text(note.unwrap_or_default()), Vec::new()))
+            }
             Output::Captions => {
                 let source = block.source()?;
                 Ok((Value::Text(describe_captions(&source).map_err(failure)?), source.warnings))
@@ -155,7 +177,8 @@ impl Job {
     fn svg(&self, source: &RunSource, at: Option<Micros>) -> Checked<Value> {
         let (recording, still) = (&source.recordings[0], self.stills.first());
         let url = source.checked_url();
-        let warnings = url.as_ref().err().map(|error| DocumentError::at_line(1, error)).into_iter().collect();
+        let notes = url.as_ref().err().map(ToString::to_string).into_iter().chain(unpressed_button_note(source));
+        let warnings = notes.flat_map(failure).collect();
         let link = RunSource::resolve_url(url.unwrap_or_default(), &self.site);
         let theme = still.and_then(StillOptions::theme).or(source.view.theme).unwrap_or_default();
         let context = ExportContext {

@@ -56,7 +56,7 @@ impl Embed {
         let recording = &source.recordings[0];
         let context = ExportContext::new(recording, "", BUNDLED_STYLESHEETS, Theme::Auto);
         let options = with_defaults(options.clone(), source, &context.captions);
-        check_range(&options, source)?;
+        check_range(&options, source, site)?;
         let player = match at.or(options.still_time()) {
             Some(at) => replay_until(recording, SeekTarget::At(at)),
             None => key_moment_in_range(source, &options),
@@ -71,16 +71,22 @@ impl Embed {
         })
     }
 
-    /// If the run is a figure, adds its recording and its fallback content. The arguments are those of `new`. Returns a
-    /// warning if the figure unexpectedly needs the engine.
+    /// Adds the recording and the fallback content of a figure, or of any run if `site` is empty. The arguments are those
+    /// of `new`. Returns a warning if it can't be recorded.
     pub(super) fn record_figure(
         &mut self,
         source: &RunSource,
         site: &str,
         options: &BlockOptions,
     ) -> Option<DocumentError> {
-        let PageFigure { recording, html, warning } =
-            self.is_figure().then(|| PageFigure::new(self, source, site, options))?;
+        if !self.is_figure() && !site.is_empty() {
+            return None;
+        }
+        let PageFigure { recording, prefers_live, html, warning } = PageFigure::new(self, source, site, options);
+        // An empty `site` doesn't rule out a web app beside the script, which only the element can find.
+        if prefers_live && recording.is_some() && self.attribute("live").is_none() {
+            self.attributes.push(("live", "true".into()));
+        }
         self.attributes.extend(recording.map(|recording| ("recording", recording)));
         self.figure_html = Some(html);
         warning
@@ -91,8 +97,8 @@ impl Embed {
         self.player.sim()
     }
 
-    pub(super) fn captions(&self) -> &CaptionTrack {
-        &self.context.captions
+    pub(super) fn attribute(&self, name: &str) -> Option<&str> {
+        self.attributes.iter().find(|(known, _)| *known == name).map(|(_, value)| value.as_str())
     }
 
     fn recording(&self) -> &Recording {
@@ -191,9 +197,10 @@ fn opening_time(recording: &Recording, captions: &CaptionTrack) -> Micros {
     }
 }
 
-fn check_range(options: &BlockOptions, source: &RunSource) -> Result<(), DocumentError> {
+fn check_range(options: &BlockOptions, source: &RunSource, site: &str) -> Result<(), DocumentError> {
     let range = options.range();
-    let loops = options.get("loop") == Some("true") && source.recordings[0].scenario.figure.is_none();
+    let has_story = source.recordings[0].scenario.figure.is_some() || site.is_empty();
+    let loops = options.get("loop") == Some("true") && !has_story;
     match (range.start, range.stop.or(source.view.stop).or(source.until.filter(|&until| until > 0))) {
         (Some(SeekTarget::At(start)), Some(stop)) if start >= stop => {
             Err(option_problem("start", t!("error-option-start-after-stop")))

@@ -32,7 +32,7 @@ fn every_built_in_scenario_has_a_default_clip() {
     for builtin in sweep::sample(BuiltinScenario::all(), 10) {
         let recording = recording(builtin.id);
         let seconds = default_clip(&recording).playing_time() / SECOND;
-        // Captions need reading time, so a story with captions has a higher limit (docs/gif.md).
+        // Captions need reading time, so a story with captions has a higher limit (docs/embedding.md).
         let longest = if recording.scenario.captions.is_empty() { 55 } else { 70 };
         assert!((4..=longest).contains(&seconds), "{} plays for {seconds} s", builtin.id);
     }

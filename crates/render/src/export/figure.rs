@@ -75,6 +75,6 @@ fn bare_document(context: &ExportContext, size: (f64, f64), description: &str, s
     let markup = fit_labels(markup);
     let [title, description, link] = [&context.signature(), description, &context.link].map(escape_xml);
     format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" role=\"img\">\n<title>{title}</title>\n<desc>{description} {link}</desc>\n<style>\n{css}{style}\n</style>\n{markup}\n</svg>\n"
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" role=\"img\">\n<title>{title}</title>\n<desc>{description}</desc>\n<metadata>{link}</metadata>\n<style>\n{css}{style}\n</style>\n{markup}\n</svg>\n"
     )
 }

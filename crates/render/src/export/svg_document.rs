@@ -137,7 +137,7 @@ pub fn render_document_with(
     let markup = format!("<rect class=\"ground\" width=\"{w}\" height=\"{h}\"/>\n{body}\n{footer}");
     let css = build_stylesheet(&markup, info.sheets, info.theme);
     format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\">\n<title>{}</title>\n<desc>{} {}</desc>\n<style>\n{css}{style}\n</style>\n{markup}\n</svg>\n",
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\">\n<title>{}</title>\n<desc>{}</desc>\n<metadata>{}</metadata>\n<style>\n{css}{style}\n</style>\n{markup}\n</svg>\n",
         escape_xml(&title),
         escape_xml(description),
         escape_xml(info.link),

@@ -82,6 +82,18 @@ mod tests {
     }
 
     #[test]
+    fn a_held_lease_always_has_a_countdown() {
+        let scenario = Scenario { nodes: 2, ..Scenario::new(Algorithm::by_id("lease").expect("a known protocol")) };
+        let mut sim = scenario.open().expect("opens");
+        sim.run_until(2 * SECOND);
+        sim.inject(Initiator::User, &Fault::Pause(Target::Leader));
+        while sim.now() < 10 * SECOND {
+            sim.step();
+            assert!(Scene::from_sim(sim.as_ref()).service.countdown.is_some(), "at {}", sim.now());
+        }
+    }
+
+    #[test]
     fn crashed_service_shows_no_countdown() {
         for protocol in ["lease", "appointed"] {
             let mut sim = Scenario::new(Algorithm::by_id(protocol).expect("a known protocol")).open().expect("opens");

@@ -58,8 +58,10 @@ pub fn service_model(sim: &dyn Simulation, processes: &[ProcessState<'_>]) -> Se
     let first = znodes.first().map(|znode| (znode.owner, Some(znode.term), false));
     let timer = inspection.timer_progress.filter(|_| record.is_some()).map(|ring| (ring.set_at, ring.due_at));
     let countdown = on_record.or(first).filter(|_| service_leader.is_some()).and_then(|(leader, term, is_lease)| {
+        // A lease that no running standby has seen yet has all of its time left.
+        let unseen = is_lease.then(|| (sim.now(), sim.now() + sim.failover_rules().timeout));
         let (renewed_at, expires_at) =
-            timer.or_else(|| leader_deadline(processes, inspection, service_leader, sim.now()))?;
+            timer.or_else(|| leader_deadline(processes, inspection, service_leader, sim.now())).or(unseen)?;
         Some(LeaderCountdown { leader, term, renewed_at, expires_at, is_lease })
     });
     ServiceModel {

@@ -20,8 +20,7 @@ pub struct Ending {
 pub fn find_ending(player: &Player, captions: &CaptionTrack, events: &[KeyEvent], from: Micros) -> Option<Ending> {
     let recording = player.recording();
     let scenario = &recording.scenario;
-    let awaits_press = scenario.button().is_some() && recording.button_presses().is_empty();
-    if scenario.figure.is_none() || awaits_press {
+    if scenario.figure.is_none() || recording.unpressed_button().is_some() {
         return None;
     }
     let cue = captions.cues().last().filter(|cue| !cue.text.is_empty() && cue.at > from)?;

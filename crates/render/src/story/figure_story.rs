@@ -1,34 +1,38 @@
 //! The complete story of a recorded figure: its script, and then the press of its button.
 
 use super::schedule::PlannedFrame;
-use super::{Slides, Story};
+use super::{Cut, Slides, Story};
 use crate::span::{ExportError, TimeSpan};
 use conclave_engine::playback::{CaptionTrack, Recording};
-use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
+use conclave_engine::sim::{MILLISECOND, MINUTE, Micros};
 use conclave_formats::replay::{ReplayError, player_at};
 use conclave_text::{Words, t};
 
 /// The most real time that is recorded before the press, and after it.
-const MAX_PLAYING_TIME: Micros = 300 * SECOND;
+const MAX_PLAYING_TIME: Micros = 5 * MINUTE;
 
 /// Why a figure can't be recorded.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum RecordError {
-    #[error("{}", t!("figure-too-long"))]
+    #[error("{}", t!("figure-too-long", minutes = MAX_PLAYING_TIME / MINUTE))]
     TooLong,
+    #[error("{}", t!("figure-too-busy"))]
+    TooManyMessages,
+    #[error("{}", t!("figure-too-large", limit = limit_kib))]
+    TooLarge { limit_kib: usize },
     #[error("{}", t!("figure-button-no-effect", ms = at / MILLISECOND, reason))]
     ButtonHasNoEffect { at: Micros, reason: String },
 }
 
 impl From<ReplayError> for RecordError {
     fn from(_: ReplayError) -> RecordError {
-        RecordError::TooLong
+        RecordError::TooManyMessages
     }
 }
 
 impl From<ExportError> for RecordError {
     fn from(_: ExportError) -> RecordError {
-        RecordError::TooLong
+        RecordError::TooManyMessages
     }
 }
 
@@ -56,8 +60,7 @@ impl FigureStory {
         presses_button: bool,
     ) -> Result<FigureStory, RecordError> {
         let script = plan_whole(recording, from, to)?;
-        // A link may already contain the press.
-        if !presses_button || recording.scenario.button().is_none() || !recording.button_presses().is_empty() {
+        if !presses_button || recording.unpressed_button().is_none() {
             let Story { captions, slides, frames, .. } = script;
             return Ok(FigureStory { recording: recording.clone(), captions, slides, frames, pressed_at: None });
         }
@@ -75,9 +78,21 @@ impl FigureStory {
     }
 }
 
+/// The run in which the figure's button is pressed where the script's story ends, by default or at the time `to`.
+///
+/// # Errors
+/// Fails if the story is too long, or the button has no effect there.
+pub fn with_button_pressed(recording: &Recording, to: Option<Micros>) -> Result<Recording, RecordError> {
+    press_button(recording, plan_whole(recording, None, to)?.span.to)
+}
+
 fn plan_whole(recording: &Recording, from: Option<Micros>, to: Option<Micros>) -> Result<Story, RecordError> {
     let story = Story::plan_animation(recording, from, to, MAX_PLAYING_TIME)?;
-    if story.cut.is_some() { Err(RecordError::TooLong) } else { Ok(story) }
+    match story.cut {
+        Some(Cut::PlayingTime) => Err(RecordError::TooLong),
+        Some(Cut::Events) => Err(RecordError::TooManyMessages),
+        None => Ok(story),
+    }
 }
 
 /// The recording with the button's actions at the time `at`.

@@ -18,7 +18,7 @@ mod tempo;
 mod time_map;
 
 pub use election_pacer::{ElectionPacer, MAX_SLOW_TIME, MAX_SLOW_TIME_WITHOUT_QUORUM, ROUND_DURATION};
-pub use figure_story::{FigureStory, RecordError};
+pub use figure_story::{FigureStory, RecordError, with_button_pressed};
 pub use holds::Hold;
 pub use key_moment::{default_start, key_moment, key_span, shortly_before};
 pub use scan::event_limit;

@@ -10,6 +10,7 @@ mod job_queue;
 mod lab;
 mod lab_verdicts;
 mod lesson;
+mod load_queue;
 mod menus;
 mod open_run;
 mod scenario_texts;

@@ -27,6 +27,7 @@ pub fn describe_condition(condition: Condition) -> String {
         Condition::StoreCorrupted => t!("goal-store-corrupted").into(),
         Condition::RunClaimed => t!("goal-run-claimed").into(),
         Condition::InvoiceSent => t!("goal-invoice-sent").into(),
+        Condition::Transition(kind, _) => kind.name().into(),
         Condition::Working(writes) => t!("goal-writing", writes),
         Condition::Quiet(duration) => t!("goal-stable", duration = format_goal_duration(duration)),
     }

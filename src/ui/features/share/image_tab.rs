@@ -3,6 +3,7 @@
 use super::base_url::BaseUrl;
 use super::default_range::keep_default_exportable;
 use super::gif::load_gif_panel;
+use super::press_option::with_press_option;
 use super::range_fields::{RangeFields, TimeRange};
 use super::run_links::export_context;
 use super::run_links::{file_stem, now_ms};
@@ -77,7 +78,17 @@ pub fn ImageTab(session: Session, base_url: BaseUrl, shows_answers: bool) -> imp
     let kind = Memo::new(move |_| selected.get().unwrap_or(ImageKind::Still));
     // No time passes between steps, so a time axis would show nothing.
     let is_offered = |(kind, _): &(Option<ImageKind>, &str)| *kind != Some(ImageKind::SpaceTime) || !has_steps(session);
-    let gif_run = move || played_steps(session).map_or_else(|| session.recording(), |(recording, _)| recording);
+    let panel = move |recording: Recording| {
+        let content = move || {
+            let recording = recording.clone();
+            if !is_gif.get() {
+                return view! { <SvgPanel session base_url shows_answers kind recording/> }.into_any();
+            }
+            let run = played_steps(session).map_or(recording, |(played, _)| played);
+            view! { <Lazy load=move || load_gif_panel(session, base_url, shows_answers, run.clone())/> }.into_any()
+        };
+        content.into_any()
+    };
     let kind_buttons = image_kinds().into_iter().filter(is_offered).map(|(option, name)| {
         view! {
             <button class="chip-button" data-kind=name aria-pressed=move || (selected.get() == option).to_string() on:click=move |_| selected.set(option)>{name}</button>
@@ -85,21 +96,24 @@ pub fn ImageTab(session: Session, base_url: BaseUrl, shows_answers: bool) -> imp
     });
     view! {
         <div class="chip-row" role="group" aria-label=t!("share-image-type")>{kind_buttons.collect_view()}</div>
-        {move || match is_gif.get() {
-            true => view! { <Lazy load=move || load_gif_panel(session, base_url, shows_answers, gif_run())/> }.into_any(),
-            false => view! { <SvgPanel session base_url shows_answers kind/> }.into_any(),
-        }}
+        {with_press_option(session.recording(), Box::new(panel))}
     }
 }
 
 /// The options, preview and buttons for every export type except GIF.
 #[component]
-fn SvgPanel(session: Session, base_url: BaseUrl, shows_answers: bool, kind: Memo<ImageKind>) -> impl IntoView {
+fn SvgPanel(
+    session: Session,
+    base_url: BaseUrl,
+    shows_answers: bool,
+    kind: Memo<ImageKind>,
+    recording: Recording,
+) -> impl IntoView {
     let sheets = RwSignal::new(None::<AppStyles>);
     spawn(async move { sheets.set(Some(AppStyles::load().await)) });
     let theme = RwSignal::new(Theme::Auto);
     let format = RwSignal::new(ImageSize::Desktop);
-    let recording = StoredValue::new(session.recording());
+    let recording = StoredValue::new(recording);
     // Without captions, the user most likely paused at the moment to share.
     let starts_at_key = recording.with_value(|recording| recording.scenario.is_narrated());
     let shows_key = RwSignal::new(starts_at_key);

@@ -10,6 +10,7 @@ mod gif;
 mod image_tab;
 mod link_tab;
 pub mod offline_export;
+mod press_option;
 mod range_fields;
 pub mod run_links;
 mod start_position;

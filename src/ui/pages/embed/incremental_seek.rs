@@ -58,6 +58,13 @@ impl IncrementalSeek {
         }
     }
 
+    /// Completes any pending seek now.
+    pub fn finish(self) {
+        while self.pending.get_value().is_some() {
+            self.run_batch();
+        }
+    }
+
     pub fn cancel(self) {
         self.pending.set_value(None);
     }

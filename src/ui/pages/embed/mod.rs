@@ -1,6 +1,7 @@
 //! Support for running in an iframe: the player, figures and `postMessage` handling. `page` assembles them.
 //! `docs/embedding.md` is the guide for authors.
 
+mod commands;
 mod controls;
 mod figure;
 mod figure_playback;

@@ -68,57 +68,73 @@ impl From<ChunkLoadError> for ErrorMessage {
     }
 }
 
-/// Opens the run in the iframe's URL, whose code has already been loaded.
-pub fn open_own_url(embed: Embed, route: AppRoute) {
-    start(embed, async move { show(embed, Source::from_route(route)?, embed.view()).await });
+#[derive(Clone)]
+pub enum Load {
+    /// The run in the iframe's URL, whose code has already been loaded.
+    OwnUrl,
+    Url(String),
+    Document(String),
 }
 
-/// Opens the run that a URL fragment names. If the URL has any error, nothing is loaded.
-pub fn load_url(embed: Embed, fragment: String) {
-    start(embed, async move {
-        let code = AppRoute::parse(&fragment).pending_code().filter(|algorithm| algorithm.code() != Some(""));
-        if !load_code(code, embed.session()).await? {
-            return Ok(());
-        }
-        while let Some(missing) = MissingEngine::for_route(&AppRoute::parse(&fragment)) {
-            missing.load().await?;
-        }
-        let route = AppRoute::parse(&fragment);
-        let (view, mistake) = (route.view.clone(), route.errors.first().map(RouteError::to_string));
-        let source = Source::from_route(route)?;
-        match mistake {
-            Some(message) => Err(ErrorMessage(message)),
-            None => show(embed, source, ViewOptions { autoplay: false, ..view }).await,
-        }
-    });
-}
-
-/// Opens a scenario file with the options in the iframe's URL.
-pub fn load_document(embed: Embed, text: String) {
-    start(embed, async move {
-        if let Some(algorithm) = find_algorithm(text.clone()).await? {
-            protocols::load_protocol(algorithm).await?;
-        }
-        let file = match read_file(text.clone()).await? {
-            Ok(file) => file,
-            Err(errors) => {
-                let code = errors.iter().find_map(DocumentError::pending_code);
-                if code.is_none() {
-                    // An error message may point to another protocol's preset or setting.
-                    protocols::load_all_protocols().await?;
-                }
-                if !load_code(code, embed.session()).await? {
-                    return Ok(());
-                }
-                read_file(text).await??
-            }
+impl Load {
+    /// Returns false if the reader declines to run its custom code.
+    pub async fn open(self, embed: Embed) -> Result<bool, ErrorMessage> {
+        let prepared = match self {
+            Load::OwnUrl => Some((Source::from_route(history::current_route())?, embed.view())),
+            Load::Url(fragment) => prepare_url(embed, fragment).await?,
+            Load::Document(text) => prepare_document(embed, text).await?,
         };
-        let mut view = embed.view();
-        if embed.is_player() {
-            view.autoplay = embed.session().playing().get_untracked();
+        let Some((source, view)) = prepared else { return Ok(false) };
+        show(embed, source, view).await?;
+        Ok(true)
+    }
+}
+
+/// A run whose code has been loaded, or `None` if the reader declined that.
+type Prepared = Result<Option<(Source, ViewOptions)>, ErrorMessage>;
+
+/// Reads the run that a URL fragment names. If the URL has any error, nothing is loaded.
+async fn prepare_url(embed: Embed, fragment: String) -> Prepared {
+    let code = AppRoute::parse(&fragment).pending_code().filter(|algorithm| algorithm.code() != Some(""));
+    if !load_code(code, embed.session()).await? {
+        return Ok(None);
+    }
+    while let Some(missing) = MissingEngine::for_route(&AppRoute::parse(&fragment)) {
+        missing.load().await?;
+    }
+    let route = AppRoute::parse(&fragment);
+    let (view, mistake) = (route.view.clone(), route.errors.first().map(RouteError::to_string));
+    let source = Source::from_route(route)?;
+    match mistake {
+        Some(message) => Err(ErrorMessage(message)),
+        None => Ok(Some((source, ViewOptions { autoplay: false, ..view }))),
+    }
+}
+
+/// Reads a scenario file, to be shown with the options in the iframe's URL.
+async fn prepare_document(embed: Embed, text: String) -> Prepared {
+    if let Some(algorithm) = find_algorithm(text.clone()).await? {
+        protocols::load_protocol(algorithm).await?;
+    }
+    let file = match read_file(text.clone()).await? {
+        Ok(file) => file,
+        Err(errors) => {
+            let code = errors.iter().find_map(DocumentError::pending_code);
+            if code.is_none() {
+                // An error message may point to another protocol's preset or setting.
+                protocols::load_all_protocols().await?;
+            }
+            if !load_code(code, embed.session()).await? {
+                return Ok(None);
+            }
+            read_file(text).await??
         }
-        show(embed, Source::File(file.recording, file.until), view).await
-    });
+    };
+    let mut view = embed.view();
+    if embed.is_player() {
+        view.autoplay = embed.session().playing().get_untracked();
+    }
+    Ok(Some((Source::File(file.recording, file.until), view)))
 }
 
 chunk! { document:
@@ -127,16 +143,6 @@ chunk! { document:
 
 chunk! { document:
     fn read_file(text: String) -> Result<ScenarioFile, Vec<DocumentError>> { parse_scenario_file(&text) }
-}
-
-fn start(embed: Embed, task: impl Future<Output = Result<(), ErrorMessage>> + 'static) {
-    embed.seek().cancel();
-    code_editor::dismiss_consent();
-    embed.session().spawn(async move {
-        if let Err(ErrorMessage(message)) = task.await {
-            embed.fail(message);
-        }
-    });
 }
 
 /// Loads a run's custom code, if it has any, once the reader agrees. Returns whether the run can be opened.

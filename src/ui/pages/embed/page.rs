@@ -1,8 +1,10 @@
 //! The Embed page: a player or a figure in an iframe on another site. It never takes focus and never scrolls.
 
+use super::commands::Commands;
+use super::opening::Load;
 use super::player::EmbeddedRun;
 use super::state::{Content, Embed};
-use super::{controls, host_page, opening, post_message};
+use super::{controls, host_page, post_message};
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::{history, host_messages, languages};
@@ -46,12 +48,13 @@ fn build_page(route: AppRoute) -> AnyView {
     controls::pass_wheel_to_host();
     controls::enable_shortcuts_on_click(preferences);
     host_page::return_keys(embed);
-    post_message::connect(embed, preferences);
+    let commands = Commands::new(embed, preferences);
+    post_message::connect(embed, commands);
     frame_loop::start(session, SENTINEL_ID);
     Effect::new(move |_| embed.has_run().then(|| document().set_title(&embed.title())));
     match has("wait", "1") {
         true => host_messages::post_event(&Event::Waiting),
-        false => opening::open_own_url(embed, route),
+        false => commands.load(Load::OwnUrl),
     }
     let content = move || {
         let content = embed.content();

@@ -40,6 +40,11 @@ impl Commits {
     }
 }
 
+pub(super) fn is_same_log(one: &Replica, other: &Replica) -> bool {
+    let length = one.entries.len();
+    length == other.entries.len() && (0..length).all(|position| identity(one, position) == identity(other, position))
+}
+
 fn identity(replica: &Replica, position: usize) -> Identity {
     let entry = replica.entries[position];
     // Paxos proposes a slot's value again in later ballots.

@@ -42,6 +42,7 @@ mod standing;
 mod step;
 mod step_downs;
 mod tenures;
+mod transitions;
 mod writes;
 
 pub use app::{AppFacts, AppRequest, RequestFate};
@@ -58,6 +59,7 @@ pub use standing::Standing;
 pub(crate) use step::Step;
 pub use step_downs::{StepDown, StepDownCause};
 pub use tenures::{IssuedToken, Tenure};
+pub use transitions::{Transition, TransitionKind};
 pub use writes::{Fate, UncommittedEntry, Write, Writes};
 
 use super::{Kernel, Simulation};

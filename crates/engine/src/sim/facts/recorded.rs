@@ -3,6 +3,7 @@
 use super::availability::Availability;
 use super::failovers::{FailoverTracker, harmful_write};
 use super::step::Step;
+use super::transitions::TransitionTracker;
 use super::{Candidacies, Commits, Elections, Facts, StepDown};
 use crate::sim::cluster::term_and_role::{Role, RoleState};
 use crate::sim::network::message::MessageKind;
@@ -62,7 +63,8 @@ pub(crate) struct RecordedFacts {
     elections: Elections,
     candidacies: Candidacies,
     candidate_transitions: u64,
-    step_downs: Vec<StepDown>,
+    pub(super) step_downs: Vec<StepDown>,
+    pub(super) transitions: Option<Box<TransitionTracker>>,
     pub(in crate::sim) commits: Commits,
     violations: Vec<InvariantStatus>,
     pub(in crate::sim) step: Step,
@@ -84,6 +86,13 @@ impl RecordedFacts {
             || harmful_write(kernel).is_some()
             || self.failovers.as_ref().is_some_and(|failovers| failovers.is_open())
             || self.step.has_election_traffic(kinds)
+    }
+
+    /// Call this after `update`, and also after the steps that don't need it.
+    pub(in crate::sim) fn update_transitions(&mut self, sim: &dyn Simulation) {
+        let mut tracker = self.transitions.take().unwrap_or_default();
+        tracker.update(sim, self);
+        self.transitions = Some(tracker);
     }
 
     /// Accounts for the step or action that `sim` has just finished.

@@ -12,6 +12,7 @@ use super::dirty_flags::Changes;
 use super::effects::{EffectOf, Effects};
 use super::event::EventId;
 use super::event_queue::QueueItem;
+use super::facts::RecordedFacts;
 use super::faults::LinkConfig;
 use super::kernel::Kernel;
 use super::network::message::Message;
@@ -369,14 +370,17 @@ impl<P: Protocol> World<P> {
     #[inline]
     fn update_facts(&mut self) {
         if self.kernel.history.is_enabled() && self.kernel.facts.needs_update(&self.kernel, self.message_kinds()) {
-            self.record_facts();
+            self.record_facts(RecordedFacts::update);
+        }
+        if self.kernel.tracks_transitions {
+            self.record_facts(RecordedFacts::update_transitions);
         }
     }
 
     #[inline(never)]
-    fn record_facts(&mut self) {
+    fn record_facts(&mut self, update: fn(&mut RecordedFacts, &dyn Simulation)) {
         let mut facts = std::mem::take(&mut self.kernel.facts);
-        facts.update(self);
+        update(&mut facts, self);
         self.kernel.facts = facts;
     }
 

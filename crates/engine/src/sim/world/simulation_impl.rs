@@ -22,6 +22,10 @@ impl<P: Protocol> HasKernel for World<P> {
     fn history_mut(&mut self) -> &mut History {
         &mut self.kernel.history
     }
+
+    fn track_transitions(&mut self) {
+        self.kernel.tracks_transitions = true;
+    }
 }
 
 impl<P: Protocol> Simulation for World<P> {
@@ -184,7 +188,7 @@ impl<P: Protocol> Simulation for World<P> {
     }
 
     fn enable_history(&mut self, capacity: usize) {
-        self.kernel.history = History::new(capacity);
+        self.kernel.history = History::new(capacity.max(self.kernel.tracks_transitions.into()));
     }
 
     fn set_invariant_checks(&mut self, enabled: bool) {
@@ -192,7 +196,8 @@ impl<P: Protocol> Simulation for World<P> {
     }
 
     fn checkpoint(&mut self) -> Box<dyn Simulation> {
-        let history = std::mem::take(&mut self.kernel.history);
+        let empty = History::new(self.kernel.tracks_transitions.into());
+        let history = std::mem::replace(&mut self.kernel.history, empty);
         let copy = self.clone();
         self.kernel.history = history;
         Box::new(copy)

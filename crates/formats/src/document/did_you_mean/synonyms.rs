@@ -50,7 +50,7 @@ pub const ACTION_KEYS: &[&str] = &["act", "action", "do", "type", "event", "op",
 /// Synonyms for the fields of a script entry or of an action's arguments.
 const FIELDS: SynonymTable = &[
     ("at", "time t timestamp offset moment"),
-    ("after", "wait then in sleep"),
+    ("after", "then in sleep"),
     ("when", "on once cue if until trigger"),
     ("from", "source src a left sender"),
     ("to", "target dst dest destination b right receiver"),
@@ -94,6 +94,15 @@ const CONDITIONS: SynonymTable = &[
         "store corrupted",
         "corrupted corruption damage datacorrupted jobrantwice rantwice duplicate doublerun lostupdate",
     ),
+];
+
+const TRANSITIONS: SynonymTable = &[
+    ("detected", "timeout timesout timedout noticed suspected failuredetected leaseexpired sessionexpired"),
+    ("vote won", "won wins winsvote quorum majority promised"),
+    ("caught up", "catchesup catchup synced insync synchronized replicated"),
+    ("steps down", "stepdown steppeddown demoted deposed leaderstepsdown"),
+    ("ISR changed", "isr isrshrinks isrshrunk isrexpands isrgrows"),
+    ("committed", "commit commits acknowledged acked chosen"),
 ];
 
 /// The names that protocols and etcd use for message types. Unlike the other tables, these are accepted as input.
@@ -160,6 +169,10 @@ pub fn suggest_field(name: &str, known: &[&str]) -> Option<&'static str> {
 
 pub fn suggest_condition(name: &str) -> Option<&'static str> {
     lookup(name, CONDITIONS)
+}
+
+pub fn suggest_transition(name: &str) -> Option<&'static str> {
+    lookup(name, TRANSITIONS)
 }
 
 /// The names that protocols and their implementations use for the message type `id`, such as `requestvote`.

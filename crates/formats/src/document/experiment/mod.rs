@@ -10,6 +10,8 @@ use super::fields::{BoundedInt, expect_integer, expect_list, expect_str, strip_z
 use super::from_json::field_names;
 use super::kind::DocumentKind;
 use super::parse::parse_document_with;
+use super::scenario::script::line_entries;
+use super::scenario::triggers::WAIT_FIELD;
 use super::scenario::{parse_recording, report_scenario_error};
 use super::schema::{ExperimentDocument, ScenarioDocument, VariantDocument};
 use super::setting_values::expect_duration;
@@ -252,6 +254,12 @@ fn parse_case(json: &Json, errors: &mut ErrorList) -> Option<(Scenario, Measurem
         return errors.report(&first_leader, t!("error-first-leader-in-experiment"));
     }
     let recording = parse_recording(&base, errors)?;
+    // With captions, the time of a `wait` holds for only one seed.
+    if !recording.scenario.captions.is_empty()
+        && let Some(wait) = line_entries(&base, &recording.scenario).iter().find_map(|entry| entry.child(WAIT_FIELD))
+    {
+        return errors.report(&wait, t!("error-wait-in-experiment"));
+    }
     if !recording.actions.is_empty() {
         return errors.report(&base, t!("error-base-has-interventions"));
     }

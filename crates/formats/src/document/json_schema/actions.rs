@@ -7,7 +7,8 @@ use crate::document::scenario::action_parser::{RESUME_ORDERS, nested_fields, sib
 use crate::document::scenario::disk_timing::SLOW_DISK_FIELDS;
 use crate::document::scenario::figure::CAPTION_FIELD;
 use crate::document::scenario::network_links::ENDPOINT_FIELDS;
-use crate::document::scenario::script::{TRIGGERS, condition_names};
+use crate::document::scenario::script::condition_names;
+use crate::document::scenario::triggers::{NODE_FIELD, TRIGGERS, WAIT_FIELD, transition_names};
 use crate::figure_rules::{MAX_CAPTION_CHARS, MAX_CAPTIONS, MAX_LABEL_CHARS};
 use conclave_engine::scenarios::NAMED_CONDITIONS;
 use conclave_engine::sim::faults::descriptions::{
@@ -54,6 +55,8 @@ const DESCRIPTIONS: &[(&str, &str)] = &[
     ("tune", "Changes settings for the rest of the run."),
     ("at", "Runs the action at this time."),
     ("after", "Runs the action this long after the previous entry."),
+    ("wait", "A delay after the previous entry, even if that entry is only a caption."),
+    ("node", "The node or nodes that a trigger such as `caught up` waits for."),
     ("when", "Runs the action as soon as this condition is true and the previous entry has run."),
     ("caption", "The text to show until the next caption. An empty text clears the caption."),
     ("captions", "The captions that replace the script's after a press. Their times count from the press."),
@@ -101,6 +104,8 @@ pub fn define_entries(definitions: &mut Map<String, Value>) {
     let text = with_description(CAPTION_FIELD, json!({ "type": "string", "maxLength": MAX_CAPTION_CHARS }));
     for object in [&mut entry, &mut caption] {
         TRIGGERS.into_iter().for_each(|name| object.add(name, with_description(name, trigger(name))));
+        let nodes = json!({ "anyOf": [reference("process"), { "type": "array", "items": reference("process") }] });
+        object.add(NODE_FIELD, with_description(NODE_FIELD, nodes));
         object.add(CAPTION_FIELD, text.clone());
     }
     let mut caption = caption.require(&[CAPTION_FIELD]);
@@ -112,6 +117,7 @@ pub fn define_entries(definitions: &mut Map<String, Value>) {
 
     let mut dependencies: Map<String, Value> =
         options.into_iter().map(|(name, actions)| (name.into(), json!({ "anyOf": each_required(actions) }))).collect();
+    dependencies.insert(NODE_FIELD.into(), json!(["when"]));
     dependencies.insert("drift".into(), json!(["rate"]));
     let keys = ids.into_iter().flat_map(spellings).chain(["rewire"]);
     definitions.insert(
@@ -148,11 +154,12 @@ fn each_required<'a>(names: impl IntoIterator<Item = &'a str>) -> Value {
 
 fn trigger(name: &str) -> Value {
     if name != "when" {
-        return reference("range");
+        return reference(if name == WAIT_FIELD { "duration" } else { "range" });
     }
     let with_argument =
         format!("^(quiet[ _-](for[ _-])?{}|at[ _-]work([ _-]after[ _-][0-9]+([ _-]writes)?)?)$", duration_pattern());
-    let standard = condition_names().chain(["quiet for 500ms", "at work", "at work after 3 writes"]);
+    let standard =
+        condition_names().chain(transition_names()).chain(["quiet for 500ms", "at work", "at work after 3 writes"]);
     any_of([matching(&with_argument)], names(standard, NAMED_CONDITIONS.iter().map(|&(name, _)| name)))
 }
 

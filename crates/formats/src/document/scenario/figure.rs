@@ -2,7 +2,7 @@
 
 use super::action_parser::{ActionContext, parse_action};
 use super::action_writer::action_to_json;
-use super::script::{TRIGGERS, parse_trigger, trigger_to_json};
+use super::triggers::{TRIGGERS, parse_trigger, trigger_fields, trigger_to_json};
 use crate::document::did_you_mean::{closest_name, format_unknown_name, synonyms};
 use crate::document::fields::expect_fields_with_hint;
 use crate::document::from_json::field_names;
@@ -111,13 +111,13 @@ fn parse_button(input: &Located<'_>, context: ActionContext, errors: &mut ErrorL
         (Some(_), None) => {
             parse_caption_text(input, errors).map(|text| vec![Caption { position: 0, trigger: WITH_ACTION, text }])
         }
-        (None, Some(list)) => parse_button_captions(&list, errors),
+        (None, Some(list)) => parse_button_captions(&list, context, errors),
         (None, None) => Some(Vec::new()),
     };
     Some(FigureButton { label: label?, actions: actions?, captions: captions? })
 }
 
-fn parse_button_captions(input: &Located<'_>, errors: &mut ErrorList) -> Option<Vec<Caption>> {
+fn parse_button_captions(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Option<Vec<Caption>> {
     let items = expect_list(input, errors)?;
     if items.len() > MAX_CAPTIONS {
         return errors.report(input, FigureError::TooManyCaptions);
@@ -129,8 +129,8 @@ fn parse_button_captions(input: &Located<'_>, errors: &mut ErrorList) -> Option<
         if report_unquoted_comma(item, errors) {
             return None;
         }
-        expect_fields_with_hint(item, &[&TRIGGERS[..], &[CAPTION_FIELD]].concat(), |_| None, errors);
-        let (trigger, text) = (parse_trigger(item, errors), parse_caption_text(item, errors));
+        expect_fields_with_hint(item, &[trigger_fields(item), vec![CAPTION_FIELD]].concat(), |_| None, errors);
+        let (trigger, text) = (parse_trigger(item, context, errors), parse_caption_text(item, errors));
         Some(Caption { position: 0, trigger: trigger?, text: text? })
     };
     Some(items.iter().filter_map(parse).collect())
@@ -140,8 +140,8 @@ pub fn caption_text_to_json(caption: &Caption) -> Member {
     Member::new(CAPTION_FIELD, caption.text.as_str())
 }
 
-pub fn caption_to_json(caption: &Caption) -> Vec<Member> {
-    vec![trigger_to_json(caption.trigger), caption_text_to_json(caption)]
+pub fn caption_to_json(caption: &Caption, scenario: &Scenario) -> Vec<Member> {
+    [trigger_to_json(caption.trigger, &scenario.labels), vec![caption_text_to_json(caption)]].concat()
 }
 
 /// The value of the `figure` field without its choices. It is null if the scenario isn't a figure.
@@ -167,7 +167,9 @@ fn button_to_json(button: &FigureButton, scenario: &Scenario) -> Vec<Member> {
     match button.captions.as_slice() {
         [] => {}
         [only] if only.trigger == WITH_ACTION => members.push(caption_text_to_json(only)),
-        captions => members.push(Member::new("captions", Json::list(captions.iter().map(caption_to_json)))),
+        captions => {
+            members.push(Member::new("captions", Json::list(captions.iter().map(|it| caption_to_json(it, scenario)))))
+        }
     }
     members
 }

@@ -2,9 +2,10 @@
 
 use super::action_parser::ActionContext;
 use super::targets::expect_process;
+use super::waits::find_waits;
 use crate::document::{ErrorList, Located};
 use conclave_engine::playback::headless::run;
-use conclave_engine::playback::{Recording, Scheduler, is_overloaded};
+use conclave_engine::playback::{Recording, Scheduler, ScriptTrace, is_overloaded};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::{HOUR, ProcessId};
 use conclave_text::{format_list, t};
@@ -37,11 +38,25 @@ impl Run<'_> {
 
     /// The run's first leader, if it elects one within a limit. Adds its cost to `steps`.
     fn first_leader(&self, steps: &mut u64) -> Option<ProcessId> {
-        let Recording { scenario, actions } = &self.recording;
+        let mut recording = self.recording.clone();
+        for wait in find_waits(&self.document, &self.recording) {
+            let Some(ScriptTrace { lines, sim, .. }) = wait.resolve(&mut recording) else { break };
+            *steps += sim.step_count();
+            // The later waits can't affect an election that is over.
+            if sim
+                .facts()
+                .tenures()
+                .first()
+                .is_some_and(|first| Some(first.from) <= lines.iter().rev().find_map(|it| it.at))
+            {
+                break;
+            }
+        }
+        let Recording { scenario, actions } = &recording;
         let step_cost = if scenario.algorithm.code().is_some() { CUSTOM_STEP_COST } else { 1 };
         let mut sim = scenario.open().ok()?;
         sim.set_invariant_checks(false);
-        run(sim.as_mut(), &mut Scheduler::new(&self.recording), actions, HOUR, |sim| {
+        run(sim.as_mut(), &mut Scheduler::new(&recording), actions, HOUR, |sim| {
             let is_over_limit = sim.step_count() * step_cost > MAX_STEPS / ELECTION_SHARE || is_overloaded(sim);
             !sim.facts().has_had_leader() && !is_over_limit
         });

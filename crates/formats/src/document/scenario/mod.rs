@@ -15,7 +15,9 @@ pub(super) mod message_selector;
 pub(super) mod network_links;
 pub(crate) mod script;
 pub(super) mod targets;
+pub(super) mod triggers;
 pub(crate) mod tune_action;
+mod waits;
 pub(crate) mod writer;
 
 use super::aliases;
@@ -109,14 +111,21 @@ pub fn parse_recording(document: &Located<'_>, errors: &mut ErrorList) -> Option
         return parse_with_choices(document, &input, errors);
     }
     let recording = parse_single_run(document, errors)?;
+    let is_complete = document.child(FIRST_LEADER_FIELD).is_none() && recording.scenario.captions.is_empty();
     // The caller reports why a scenario doesn't open.
-    if document.child(FIRST_LEADER_FIELD).is_none() || !errors.is_empty() || recording.scenario.open().is_err() {
+    if is_complete || !errors.is_empty() || recording.scenario.open().is_err() {
         return Some(recording);
     }
     let mut runs = [Run { document: document.clone(), recording, label: None }];
-    resolve_first_leader(&mut runs, errors)?;
+    complete_by_simulation(&mut runs, errors)?;
     let [Run { recording, .. }] = runs;
     Some(recording)
+}
+
+/// Turns `first_leader` into a seed, and then each `wait` into a time.
+fn complete_by_simulation(runs: &mut [Run<'_>], errors: &mut ErrorList) -> Option<()> {
+    resolve_first_leader(runs, errors)?;
+    runs.iter_mut().try_for_each(|run| waits::resolve_waits(&run.document, &mut run.recording, errors))
 }
 
 /// Parses every option of the section `input`, and returns the default one with the others in its figure.
@@ -139,7 +148,7 @@ fn parse_with_choices(document: &Located<'_>, input: &Located<'_>, errors: &mut 
     if !errors.is_empty() {
         return None;
     }
-    resolve_first_leader(&mut runs, errors)?;
+    complete_by_simulation(&mut runs, errors)?;
     let Run { mut recording, label: default_label, .. } = runs.remove(choices.default_index);
     let option = |Run { document, recording, label }| FigureOption {
         label: label.unwrap_or_default().into(),
@@ -238,7 +247,9 @@ fn parse_single_run(document: &Located<'_>, errors: &mut ErrorList) -> Option<Re
     }
     let actions = document.with_child("interventions", &raw.interventions);
     let actions = actions.map(|list| script::parse_user_actions(&list, context, errors)).unwrap_or_default();
-    Some(Recording { scenario: Scenario { labels, ..scenario }, actions })
+    scenario.labels = labels;
+    triggers::check_transitions(document, &scenario, errors);
+    Some(Recording { scenario, actions })
 }
 
 fn parse_algorithm(document: &Located<'_>, raw: &Json, errors: &mut ErrorList) -> Option<Algorithm> {

@@ -2,23 +2,22 @@
 
 use super::action_parser::{ActionContext, parse_action};
 use super::figure::{CAPTION_FIELD, WITH_ACTION, parse_caption_text, report_unquoted_comma};
+use super::triggers::{parse_trigger, trigger_fields};
 use crate::document::did_you_mean::synonyms;
 use crate::document::did_you_mean::{closest_name, format_unknown_name};
-use crate::document::setting_values::{expect_duration, expect_range, range_to_json};
+use crate::document::setting_values::expect_duration;
 use crate::document::{
-    ErrorList, Located, ValueError, duration_to_string, expect_integer, expect_list, expect_str, parse_duration,
+    ErrorList, Located, ValueError, duration_to_string, expect_integer, expect_list, parse_duration,
 };
 use crate::figure_rules::{FigureError, MAX_CAPTIONS};
-use crate::syntax::parser::{Json, Member, Value};
+use crate::syntax::parser::{Json, Value};
 use conclave_engine::playback::UserAction;
-use conclave_engine::scenarios::{Caption, Condition, Entry, NAMED_CONDITIONS, Trigger, normalize_name};
+use conclave_engine::scenarios::{Caption, Condition, Entry, NAMED_CONDITIONS, Scenario, Trigger, normalize_name};
 use conclave_engine::sim::Fault;
 use conclave_text::t;
 
 /// The name of the script condition that is met when an invariant is violated, as in `when: violation`.
 const VIOLATION: &str = "violation";
-
-pub const TRIGGERS: [&str; 3] = ["at", "after", "when"];
 
 /// Parses a script, and separates its actions from its captions.
 pub fn parse_script(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> (Vec<Entry>, Vec<Caption>) {
@@ -27,7 +26,6 @@ pub fn parse_script(input: &Located<'_>, context: ActionContext, errors: &mut Er
         errors.report::<()>(input, t!("error-expected-script", found = input.json.type_name()));
         return (script, captions);
     }
-    let other_fields = [&TRIGGERS[..], &[CAPTION_FIELD]].concat();
     for input in expect_list(input, errors).unwrap_or_default() {
         if errors.is_full() {
             break;
@@ -35,13 +33,14 @@ pub fn parse_script(input: &Located<'_>, context: ActionContext, errors: &mut Er
         if report_unquoted_comma(&input, errors) {
             continue;
         }
+        let other_fields = [trigger_fields(&input), vec![CAPTION_FIELD]].concat();
         let is_only_caption = input.child(CAPTION_FIELD).is_some()
             && matches!(&input.json.value, Value::Map(members) if members.iter().all(|it| other_fields.contains(&it.name.as_str())));
         let actions =
             if is_only_caption { Some(Vec::new()) } else { parse_action(&input, context, &other_fields, errors) };
         let text = parse_caption_text(&input, errors);
         if let Some(actions) = actions
-            && let Some(trigger) = parse_trigger(&input, errors)
+            && let Some(trigger) = parse_trigger(&input, context, errors)
         {
             script.extend(to_entries(trigger, actions));
             let trigger = if is_only_caption { trigger } else { WITH_ACTION };
@@ -60,38 +59,17 @@ fn to_entries(trigger: Trigger, actions: Vec<Fault>) -> impl Iterator<Item = Ent
     triggers.zip(actions).map(|(trigger, action)| Entry { trigger, action })
 }
 
-pub fn parse_trigger(input: &Located<'_>, errors: &mut ErrorList) -> Option<Trigger> {
-    let mut present = TRIGGERS.iter().filter_map(|&name| input.child(name).map(|value| (name, value)));
-    let Some((name, value)) = present.next() else {
-        return errors.report(input, t!("error-entry-missing-time"));
-    };
-    if let Some((_, second)) = present.next() {
-        return errors.report(&second, t!("error-entry-multiple-times"));
+/// The entry of `document` that each of `Scenario::script_lines` comes from. One entry may hold several actions and a caption.
+pub fn line_entries<'a>(document: &Located<'a>, scenario: &Scenario) -> Vec<Located<'a>> {
+    let errors = &mut ErrorList::default();
+    let mut lines = Vec::new();
+    let entries = document.non_null_child("script").and_then(|script| expect_list(&script, errors));
+    for entry in entries.unwrap_or_default() {
+        let alone = Json::list([entry.json.clone()]);
+        let (actions, captions) = parse_script(&Located::root(&alone), ActionContext::of(scenario), errors);
+        lines.extend(std::iter::repeat_n(entry, actions.len() + captions.len()));
     }
-    if let ("at", Value::String(word)) = (name, &value.json.value)
-        && (parse_condition(word).is_ok() || synonyms::suggest_condition(word).is_some())
-    {
-        return errors
-            .report(&value, t!("error-trigger-as-time", trigger = synonyms::suggest_condition(word).unwrap_or(word)));
-    }
-    match name {
-        "at" => expect_range(&value, errors).map(|(low, high)| Trigger::At(low, high)),
-        "after" => expect_range(&value, errors).map(|(low, high)| Trigger::After(low, high)),
-        _ => {
-            let text = expect_str(&value, errors)?;
-            errors.capture(&value, parse_condition(text)).map(Trigger::When)
-        }
-    }
-}
-
-pub fn trigger_to_json(trigger: Trigger) -> Member {
-    let duration_or_range =
-        |low, high| -> Json { if low == high { duration_to_string(low).into() } else { range_to_json((low, high)) } };
-    match trigger {
-        Trigger::At(low, high) => Member::new("at", duration_or_range(low, high)),
-        Trigger::After(low, high) => Member::new("after", duration_or_range(low, high)),
-        Trigger::When(condition) => Member::new("when", condition_to_string(condition)),
-    }
+    lines
 }
 
 /// The standard names of the conditions that take no argument.
@@ -150,9 +128,10 @@ pub fn standard_condition_name(condition: Condition) -> String {
     }
 }
 
-/// Formats a condition in the syntax that `parse_condition` accepts.
+/// Formats a condition as the value of `when`.
 pub fn condition_to_string(condition: Condition) -> String {
     match condition {
+        Condition::Transition(kind, _) => kind.name().into(),
         Condition::Working(writes) => format!("at work after {writes} writes"),
         Condition::Quiet(duration) => format!("quiet for {}", duration_to_string(duration)),
         _ => NAMED_CONDITIONS.iter().find(|&&(_, known)| known == condition).map_or("", |&(name, _)| name).into(),

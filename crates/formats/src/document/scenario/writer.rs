@@ -7,8 +7,8 @@ use super::disk_timing::{INITIAL_DISK_FIELDS, disk_timing_to_json};
 use super::figure::{WITH_ACTION, caption_text_to_json, caption_to_json, figure_to_json};
 use super::labels::labels_to_json;
 use super::network_links::links_to_json;
-use super::script::trigger_to_json;
 use super::targets::node_name;
+use super::triggers::trigger_to_json;
 use crate::document::schema::ScenarioDocument;
 use crate::document::{DurationValue, duration_to_string, setting_to_json};
 use crate::syntax::parser::{self, Json, Member};
@@ -152,10 +152,10 @@ fn script_to_json(scenario: &Scenario) -> Json {
             (ScriptLine::Caption(caption), Some(entry)) if follows_action && caption.trigger == WITH_ACTION => {
                 entry.push(caption_text_to_json(caption));
             }
-            (ScriptLine::Caption(caption), _) => entries.push(caption_to_json(caption)),
+            (ScriptLine::Caption(caption), _) => entries.push(caption_to_json(caption, scenario)),
             (ScriptLine::Action(entry), _) => {
                 let action = action_to_json(&entry.action, scenario.algorithm, &scenario.labels);
-                entries.push([vec![trigger_to_json(entry.trigger)], action].concat());
+                entries.push([trigger_to_json(entry.trigger, &scenario.labels), action].concat());
             }
         }
         follows_action = matches!(line, ScriptLine::Action(_));

@@ -5,6 +5,7 @@ use super::{Checker, format_time};
 use crate::document::scenario::first_leader::process_name;
 use conclave_engine::playback::{CaptionValues, Placeholder};
 use conclave_engine::scenarios::{Condition, ScriptLine, Trigger};
+use conclave_engine::sim::facts::{Transition, TransitionKind};
 use conclave_engine::sim::{Fault, Micros, ProcessId, Target};
 use conclave_text::t;
 
@@ -24,9 +25,10 @@ const TERM_NOUNS: [&str; 4] = ["term", "epoch", "epoche", "token"];
 impl Checker<'_> {
     /// The warning for the caption `index`, which appears at the time `at`, if the picture contradicts its `text`.
     pub(super) fn false_claim(&self, index: usize, text: &str, at: Micros) -> Option<String> {
-        let values = CaptionValues::at(self.trace.sim.as_ref(), at);
+        let values = CaptionValues::at(self.trace.sim.as_ref(), at, self.trace.lines[index].transition);
         let filled = &values.fill(text);
         super::placeholders::problem(text, &values, at)
+            .or_else(|| self.wrong_subject(index, filled, &values))
             .or_else(|| self.wrong_leader(index, filled, at))
             .or_else(|| self.wrong_target(index, filled))
             .or_else(|| self.wrong_returner(index, text, &values))
@@ -79,10 +81,23 @@ impl Checker<'_> {
         named.into_iter().find(|&node| !excused.contains(&Some(node)))
     }
 
+    /// Which node times out or wins is random, so a caption that waits for either may name the wrong one.
+    fn wrong_subject(&self, index: usize, text: &str, values: &CaptionValues) -> Option<String> {
+        let Transition { kind, process, .. } = self.trace.lines[index].transition?;
+        let named = self.named_nodes(text);
+        let is_random = matches!(kind, TransitionKind::Detected | TransitionKind::VoteWon) && process.is_node();
+        if !is_random || named.contains(&process) || self.own_action(index).is_some() {
+            return None;
+        }
+        let other = named.into_iter().find(|&node| ![values.leader, values.old_leader].contains(&Some(node)))?;
+        let [named, node] = [other, process].map(|it| self.name(it));
+        Some(t!("error-caption-wrong-node", named, node, trigger = kind.name(), placeholder = Placeholder::Node.text()))
+    }
+
     /// The caption of an election may give the winner's term, or else only the terms of earlier leaders.
     fn wrong_term(&self, index: usize, text: &str, at: Micros) -> Option<String> {
         let (sim, text) = (self.trace.sim.as_ref(), text.to_lowercase());
-        let values = self.follows_election(index).then(|| CaptionValues::at(sim, at))?;
+        let values = self.follows_election(index).then(|| CaptionValues::at(sim, at, None))?;
         let (winner, actual) = (values.leader?, values.term?.number);
         let terms = self.named_terms(&text);
         let had_leader = |number: u64| {

@@ -2,17 +2,9 @@
 
 use super::Checker;
 use super::wording::{clauses, has_phrase};
-use conclave_engine::sim::{CoordinationState, NodeSet, Simulation};
+use conclave_engine::sim::NodeSet;
 
 const SHRINKS: &str = "isr shrinks,isr has shrunk,shrinks the isr,isr drops to,isr is down to,isr schrumpft";
-
-/// `None` for other algorithms.
-pub(super) fn current_isr(sim: &dyn Simulation) -> Option<NodeSet> {
-    match sim.service_record()? {
-        CoordinationState::Partition { in_sync, .. } => Some(in_sync.into_iter().collect()),
-        _ => None,
-    }
-}
 
 impl Checker<'_> {
     /// The clause of `text` that is true of none of the `isrs`.

@@ -15,9 +15,8 @@ pub use schedule::{ShownCaption, StoryPlanner, StorySchedule};
 
 use super::error::{DocumentError, ErrorList, Located, MAX_ERRORS};
 use super::fields::expect_list;
-use super::scenario::action_parser::ActionContext;
 use super::scenario::first_leader::process_name;
-use super::scenario::script::parse_script;
+use super::scenario::script::line_entries;
 use super::scenario::until_field;
 use super::{aliases, duration_to_string};
 use crate::setup::has_only_leader_writes;
@@ -119,17 +118,13 @@ fn max_steps(recording: &Recording) -> u64 {
     budget.min(if scenario.algorithm.code().is_some() { MAX_CUSTOM_STEPS } else { MAX_STEPS })
 }
 
-/// The place of each of `Scenario::script_lines`. One entry of the file may hold several actions and a caption.
+/// The place of each of `Scenario::script_lines`.
 fn script_places(scenario: &Scenario, json: &Json) -> Vec<Place> {
-    let (mut places, errors) = (Vec::new(), &mut ErrorList::default());
-    let entries = Located::root(json).non_null_child("script").and_then(|script| expect_list(&script, errors));
-    for entry in entries.unwrap_or_default() {
-        let alone = Json::list([entry.json.clone()]);
-        let (actions, captions) = parse_script(&Located::root(&alone), ActionContext::of(scenario), errors);
-        places.extend(actions.iter().map(|_| Place::of(&entry)));
-        places.extend(captions.iter().map(|_| Place::of(&entry.child_or_self("caption"))));
-    }
-    places
+    let place = |(entry, line): (&Located<'_>, ScriptLine<'_>)| match line {
+        ScriptLine::Action(_) => Place::of(entry),
+        ScriptLine::Caption(_) => Place::of(&entry.child_or_self("caption")),
+    };
+    line_entries(&Located::root(json), scenario).iter().zip(scenario.script_lines()).map(place).collect()
 }
 
 /// A time of the run as an author would write it.
@@ -228,18 +223,17 @@ impl Checker<'_> {
             // An author can't know when a condition comes true, so only that order is a surprise.
             Trigger::At(..) if !matches!(self.lines[caption].trigger(), Trigger::When(_)) => return None,
             Trigger::At(..) => t!("error-cause-at-skips-captions").into(),
-            Trigger::After(..) => self.explain_after(index, caption_at),
+            Trigger::After(..) => self.explain_after(index),
             Trigger::When(_) => t!("error-cause-when-skips-captions").into(),
         };
         Some(t!("error-action-before-caption", time, other, caption_time = format_time(caption_at), cause))
     }
 
-    /// Says what the `after` of the action `index` counts from, and which value would follow a caption at `caption_at`.
-    fn explain_after(&self, index: usize, caption_at: Micros) -> String {
+    /// Says what the `after` of the action `index` counts from.
+    fn explain_after(&self, index: usize) -> String {
         let previous = self.previous_action(index);
         let from = previous.and_then(|previous| self.time(previous)).unwrap_or(0);
-        let delay = self.time(index).unwrap_or(from) - from;
-        let value = format_time((caption_at.saturating_sub(from) + delay).next_multiple_of(100 * MILLISECOND));
+        let value = duration_to_string(self.time(index).unwrap_or(from) - from);
         match previous {
             Some(previous) => t!("error-cause-after-counts-from-action", action = self.describe(previous), value),
             None => t!("error-cause-after-counts-from-start", value),

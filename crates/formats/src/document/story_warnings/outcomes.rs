@@ -1,7 +1,6 @@
 //! Finds captions that describe something which doesn't happen while they are shown, such as a commit or a step-down.
 
 use super::claims::{LEADS, WINS};
-use super::isr::current_isr;
 use super::wording::{clauses, find_claim, has_phrase, mentions};
 use super::{Checker, ShownCaption, StorySchedule, format_time};
 use crate::document::DocumentError;
@@ -123,9 +122,9 @@ impl Stretch<'_> {
     fn play(player: &mut Player, from: Micros, to: Micros) -> Stretch<'_> {
         let roles = RefCell::new(BTreeSet::new());
         player.seek(from);
-        let isrs = RefCell::new(Vec::from_iter(current_isr(player.sim())));
+        let isrs = RefCell::new(Vec::from_iter(player.sim().facts().isr()));
         let observe = |sim: &dyn Simulation| {
-            let changed = isrs.borrow().last().and_then(|last| current_isr(sim).filter(|isr| isr != last));
+            let changed = isrs.borrow().last().and_then(|last| sim.facts().isr().filter(|isr| isr != last));
             isrs.borrow_mut().extend(changed);
             let live = sim.nodes().filter(|node| !node.is_down());
             roles.borrow_mut().extend(live.map(|node| (node.id(), node.role())));
@@ -156,10 +155,12 @@ impl Stretch<'_> {
         let follows = was(Role::Follower) || was(Role::Candidate);
         let just_ended =
             |it: &Tenure| it.process == node && it.until.is_some_and(|at| at + STEP_DOWN_GRACE >= self.from);
+        // A Zab server wins the vote well before it leads.
+        let has_won_vote = sim.inspect(node).proposed_leader.is_some_and(|vote| vote.binding && vote.candidate == node);
         [
             (LEADS, leads),
             (STILL_LEADS, leads),
-            (WINS, winners.contains(&node) || leads && winners.is_empty()),
+            (WINS, has_won_vote || winners.contains(&node) || leads && winners.is_empty()),
             (STAYS, self.sim.facts().acting_leaders().contains(node)),
             (STEPS_DOWN, follows && self.sim.facts().tenures().iter().any(just_ended)),
             (FOLLOWS, follows),

@@ -3,6 +3,7 @@
 use super::{Place, format_time};
 use crate::document::error::{DocumentError, ErrorList, Located};
 use crate::document::fields::expect_list;
+use crate::document::scenario::triggers::transition_list;
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::playback::{CaptionValues, Placeholder};
 use conclave_engine::sim::Micros;
@@ -24,7 +25,9 @@ pub(super) fn problem(text: &str, values: &CaptionValues, at: Micros) -> Option<
     let Some(missing) = used.iter().find(is_missing) else { return misspelling(text) };
     let cause = match missing {
         Placeholder::OldLeader => t!("error-cause-no-old-leader", other = Placeholder::Leader.text()),
-        Placeholder::Term if values.leader.is_some() => t!("error-cause-no-terms").into(),
+        Placeholder::Node if values.node.is_some() => t!("error-cause-service-detects").into(),
+        Placeholder::Node => t!("error-cause-no-node", triggers = transition_list()),
+        Placeholder::Term if values.leader.is_some() && !values.has_terms() => t!("error-cause-no-terms").into(),
         _ => t!("error-cause-nobody-leads").into(),
     };
     Some(t!("error-placeholder-unfilled", placeholder = missing.text(), time = format_time(at), cause))

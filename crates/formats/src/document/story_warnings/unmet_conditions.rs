@@ -5,6 +5,7 @@ use crate::document::scenario::first_leader::process_name;
 use crate::document::scenario::script::standard_condition_name;
 use conclave_engine::playback::ScriptTrace;
 use conclave_engine::scenarios::{Condition, ScriptLine, Trigger};
+use conclave_engine::sim::facts::TransitionKind;
 use conclave_engine::sim::{Fault, FencingMode, Job, Micros, NodeSet, ProcessId, Status, WriteOutcome, field_by_id};
 use conclave_text::{format_node_set, t, with_names};
 
@@ -21,6 +22,11 @@ impl Checker<'_> {
         let cause = self.cause_in_settings(condition).or_else(|| self.preventing_action(index));
         let cause =
             cause.or_else(|| self.cause_in_run(condition, self.trace.lines[index].since)).unwrap_or_else(|| {
+                if let Condition::Transition(kind, nodes) = condition
+                    && let Some(cause) = self.missed_transition(kind, nodes, from)
+                {
+                    return cause;
+                }
                 let [from, to] =
                     [from.max(self.trace.lines[index].since.unwrap_or(0)), self.trace.sim.now()].map(format_time);
                 t!("error-cause-never-true", from, to)
@@ -95,7 +101,7 @@ impl Checker<'_> {
         let (ScriptLine::Action(entry), Some(at)) = (self.lines[next], self.time(next)) else { return None };
         let caption_at = self.rerun_through(index)?.lines.get(index)?.at?;
         let advice = match entry.trigger {
-            Trigger::After(..) => self.explain_after(next, caption_at),
+            Trigger::After(..) => self.explain_after(next),
             _ => t!("error-cause-move-action", time = format_time(caption_at)),
         };
         let action = action_name(&entry.action);
@@ -108,7 +114,8 @@ impl Checker<'_> {
         let name = |process| process_name(process, &self.recording.scenario);
         let stats = sim.store().stats;
         let Some(latest) = sim.facts().tenures().last() else {
-            return (condition != Condition::SplitVote).then(|| t!("error-cause-never-a-leader").into());
+            return (!matches!(condition, Condition::SplitVote | Condition::Transition(..)))
+                .then(|| t!("error-cause-never-a-leader").into());
         };
         let earlier_leaders = || sim.facts().tenures().iter().map(|it| it.process).filter(|&it| it != latest.process);
         let has_status = |status| move |node: &ProcessId| sim.node(*node).status() == status;
@@ -139,6 +146,23 @@ impl Checker<'_> {
             }
             _ => None,
         }
+    }
+
+    /// The explanation if the transition came before the wait began at the time `from`, or happened to other `nodes`.
+    fn missed_transition(&self, kind: TransitionKind, nodes: NodeSet, from: Micros) -> Option<String> {
+        let facts = self.trace.sim.facts();
+        let of_kind = || facts.transitions().iter().filter(|it| it.kind == kind);
+        if let Some(missed) = of_kind()
+            .rfind(|it| it.mark.at <= from && (nodes.contains(it.process) || nodes.is_empty() && it.is_decisive))
+            && facts.tenures().first().is_none_or(|first| missed.mark.at > first.from)
+        {
+            let [time, from] = [missed.mark.at, from].map(format_time);
+            return Some(t!("error-cause-transition-passed", node = self.name(missed.process), time, from));
+        }
+        let others: NodeSet =
+            of_kind().filter(|it| it.mark.at >= from && it.process.is_node()).map(|it| it.process).collect();
+        let nodes = with_names(self.trace.sim.as_ref(), format_node_set(others));
+        (!others.is_empty()).then(|| t!("error-cause-transition-elsewhere", nodes, from = format_time(from)))
     }
 
     fn too_early(&self, outcomes: &[WriteOutcome], since: Micros) -> Option<String> {

@@ -74,7 +74,7 @@ pub(super) fn record(runs: &[FigureRun], info: &FigureInfo) -> Result<String, Re
     });
     let bytes = compress_to_vec_zlib(recording.to_string().as_bytes(), COMPRESSION_LEVEL);
     match bytes.len() > MAX_BYTES_PER_RUN * runs.len() {
-        true => Err(RecordError::TooLong),
+        true => Err(RecordError::TooLarge { limit_kib: MAX_BYTES_PER_RUN / 1024 }),
         false => Ok(format!("{VERSION}.{}", encode_base64(&bytes))),
     }
 }

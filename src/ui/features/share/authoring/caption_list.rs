@@ -73,7 +73,7 @@ pub fn CaptionList(draft: Draft, preview: Preview, typed: RwSignal<String>) -> i
             <p class="hint wrong" role="alert">{error}</p>
             <p class="hint">
                 {move || if draft.times().with(Vec::is_empty) { t!("authoring-captions-hint") } else { "" }} " "
-                {t!("authoring-placeholders-hint", placeholders = format_list(&Placeholder::ALL.map(|it| it.text().to_owned())))}
+                {t!("authoring-placeholders-hint", placeholders = format_list(&Placeholder::GENERAL.map(|it| it.text().to_owned())))}
             </p>
             <ol class="author-captions">{rows}</ol>
         </section>

@@ -6,7 +6,9 @@ use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::features::share::base_url::{BaseUrl, LocalUrlWarning};
 use crate::ui::features::share::gif::load_gif_panel;
+use crate::ui::features::share::press_option::with_press_option;
 use crate::ui::widgets::copy_button::CopyField;
+use conclave_engine::playback::Recording;
 use conclave_formats::figure_draft::{code_block, figure_text};
 use conclave_output::embed::Block;
 use conclave_text::t;
@@ -34,6 +36,10 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
             <button class="chip-button" aria-pressed=move || (format.get() == option).to_string() on:click=move |_| format.set(option)>{name}</button>
         }
     };
+    let gif_panel = move |figure: Recording| {
+        let load = move || load_gif_panel(draft.session(), base_url, shows_answers, figure.clone());
+        view! { <Lazy load/> }.into_any()
+    };
     let content = move || {
         match format.get() {
         Format::CodeBlock => view! {
@@ -42,11 +48,7 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
         }
         .into_any(),
         Format::Html => view! { <HtmlOutput text base_url hosts_script/> }.into_any(),
-        Format::Gif => {
-            let figure = draft.figure().get();
-            let load = move || load_gif_panel(draft.session(), base_url, shows_answers, figure.clone());
-view! { <Lazy load/> }.into_any()
-        }
+        Format::Gif => with_press_option(draft.figure().get(), Box::new(gif_panel)),
     }
     };
     view! {

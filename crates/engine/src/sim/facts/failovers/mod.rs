@@ -48,7 +48,7 @@ pub struct Mark {
 }
 
 impl Mark {
-    fn now(sim: &dyn Simulation) -> Mark {
+    pub(super) fn now(sim: &dyn Simulation) -> Mark {
         Mark { at: sim.now(), event: sim.last_step().first_event }
     }
 }

@@ -62,6 +62,15 @@ impl FailoverTracker {
         self.list.last().is_some_and(|failover| failover.ended.is_none())
     }
 
+    pub fn latest(&self) -> Option<&Failover> {
+        self.list.last().map(Arc::as_ref)
+    }
+
+    /// The latest time that any process suspected its leader, whether or not a failover followed.
+    pub fn latest_observation(&self) -> Option<Detection> {
+        self.early_detection
+    }
+
     /// Call this first in each step, then `record_role` for each node that it affected, and then `update`.
     pub fn begin_step(&mut self, sim: &dyn Simulation, step: &Step) {
         self.log.update(sim, step);

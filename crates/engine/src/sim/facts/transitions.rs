@@ -1,0 +1,189 @@
+//! The moments that a script or a caption can wait for, each with the process that it happened to.
+
+use super::commits::is_same_log;
+use super::failovers::Mark;
+use super::{Facts, RecordedFacts};
+use crate::sim::{CoordinationState, NodeSet, ProcessId, Simulation};
+
+/// Links store a kind as its number, so only append to this list.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TransitionKind {
+    /// A node or the service concludes that it has no working leader.
+    Detected,
+    /// A node wins a vote. In Zab, it must still synchronize its followers before it leads.
+    VoteWon,
+    /// A node begins to follow the leader with an identical log.
+    CaughtUp,
+    /// A running leader gives up its role.
+    StepsDown,
+    /// The controller adds a broker to the in-sync replicas, or removes it.
+    IsrChanged,
+    /// A node acknowledges a client's write.
+    Committed,
+}
+
+impl TransitionKind {
+    /// Every kind, with its name in scenario files.
+    pub const ALL: [(TransitionKind, &str); 6] = [
+        (TransitionKind::Detected, "detected"),
+        (TransitionKind::VoteWon, "vote won"),
+        (TransitionKind::CaughtUp, "caught up"),
+        (TransitionKind::StepsDown, "steps down"),
+        (TransitionKind::IsrChanged, "ISR changed"),
+        (TransitionKind::Committed, "committed"),
+    ];
+
+    pub fn name(self) -> &'static str {
+        TransitionKind::ALL[self as usize].1
+    }
+
+    /// Whether it means anything in this cluster.
+    pub fn applies_to(self, sim: &dyn Simulation) -> bool {
+        let has_logs = || sim.nodes().any(|node| sim.inspect(node.id()).replica.is_some());
+        match self {
+            TransitionKind::Detected | TransitionKind::StepsDown => sim.elects_leader(),
+            TransitionKind::VoteWon => !sim.has_service() && !sim.failover_rules().commits_alone,
+            TransitionKind::CaughtUp => sim.elects_leader() && (has_logs() || sim.replication().is_some()),
+            TransitionKind::IsrChanged => sim.facts().isr().is_some(),
+            TransitionKind::Committed => has_logs() || !sim.elects_leader(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Transition {
+    pub kind: TransitionKind,
+    pub process: ProcessId,
+    pub mark: Mark,
+    /// Whether it holds for the cluster, and not only for this process. That is false for a detection other than the
+    /// failover's, and for a follower that catches up while another one within the leader's reach is still behind.
+    pub is_decisive: bool,
+}
+
+/// # Transitions
+impl<'a> Facts<'a> {
+    /// The latest transitions of each kind and process, oldest first. Empty unless the run waits for one.
+    pub fn transitions(self) -> &'a [Transition] {
+        self.kernel.facts.transitions.as_ref().map_or(&[], |tracker| &tracker.latest)
+    }
+
+    /// The transition that ends a wait which began at `from`: the last one of `nodes` once each has had one,
+    /// or a decisive one if `nodes` is empty.
+    pub fn awaited_transition(self, kind: TransitionKind, nodes: NodeSet, from: Mark) -> Option<Transition> {
+        let mut missing = nodes;
+        let mut matching = self.transitions().iter().copied().filter(|it| it.kind == kind && it.mark >= from);
+        matching.find(|it| {
+            if it.process.is_node() {
+                missing.set(it.process, false);
+            }
+            if nodes.is_empty() { it.is_decisive } else { missing.is_empty() }
+        })
+    }
+
+    /// Kafka's in-sync replicas, according to the controller. `None` in other algorithms.
+    pub fn isr(self) -> Option<NodeSet> {
+        match self.sim.service_record()? {
+            CoordinationState::Partition { in_sync, .. } => Some(in_sync.into_iter().collect()),
+            _ => None,
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct TransitionTracker {
+    latest: Vec<Transition>,
+    tenure_count: usize,
+    /// The winner of a vote that doesn't lead yet.
+    chosen: Option<ProcessId>,
+    /// The proposers of single-decree Paxos that are in phase 2.
+    proposing: NodeSet,
+    caught_up: NodeSet,
+    isr: NodeSet,
+}
+
+impl TransitionTracker {
+    /// Accounts for the step that `facts` has just recorded.
+    pub fn update(&mut self, sim: &dyn Simulation, facts: &RecordedFacts) {
+        let Some(process) = facts.step.process else { return };
+        let now = Mark::now(sim);
+        let Some(tracker) = &facts.failovers else { return };
+        let failover = tracker.latest();
+        if let Some(own) = tracker.latest_observation() {
+            self.add(TransitionKind::Detected, own.process, own.mark, false);
+        }
+        if let Some(first) = failover.and_then(|failover| failover.detection) {
+            self.add(TransitionKind::Detected, first.process, first.mark, true);
+        }
+        if let Some(step_down) = facts.step_downs.last() {
+            self.add(TransitionKind::StepsDown, step_down.node, Mark { at: step_down.at, event: step_down.step }, true);
+        }
+        if facts.step.acknowledged.is_some() {
+            self.add(TransitionKind::Committed, process, now, true);
+        }
+        let is_chosen = failover.and_then(|failover| failover.chosen) == Some(now);
+        if let Some(winner) = self.vote_winner(sim, process, is_chosen) {
+            self.add(TransitionKind::VoteWon, winner, now, true);
+        }
+        self.update_isr(sim);
+        self.update_followers(sim);
+    }
+
+    fn add(&mut self, kind: TransitionKind, process: ProcessId, mark: Mark, is_decisive: bool) {
+        let new = Transition { kind, process, mark, is_decisive };
+        if !self.latest.contains(&new) {
+            self.latest.retain(|&old| Transition { mark, ..old } != new);
+            self.latest.push(new);
+        }
+    }
+
+    fn vote_winner(&mut self, sim: &dyn Simulation, process: ProcessId, is_chosen: bool) -> Option<ProcessId> {
+        if !sim.elects_leader() {
+            let proposing =
+                sim.nodes_where(|node| sim.inspect(node.id()).acceptor.is_some_and(|it| it.proposing.is_some()));
+            return (proposing - std::mem::replace(&mut self.proposing, proposing)).nodes().next();
+        }
+        let tenure_count = sim.facts().tenures().len();
+        if std::mem::replace(&mut self.tenure_count, tenure_count) < tenure_count {
+            let announced = self.chosen.take();
+            return sim.facts().last_elected().filter(|&leader| Some(leader) != announced);
+        }
+        is_chosen.then(|| *self.chosen.insert(process))
+    }
+
+    fn update_isr(&mut self, sim: &dyn Simulation) {
+        let Some(isr) = sim.facts().isr() else { return };
+        let before = std::mem::replace(&mut self.isr, isr);
+        // Creating the partition isn't a change.
+        if sim.facts().has_had_leader() {
+            for broker in ((isr | before) - (isr & before)).nodes() {
+                self.add(TransitionKind::IsrChanged, broker, Mark::now(sim), true);
+            }
+        }
+    }
+
+    fn update_followers(&mut self, sim: &dyn Simulation) {
+        let before = std::mem::take(&mut self.caught_up);
+        let Some(leader) = self.chosen.or(sim.leader()) else { return };
+        let members = sim.members();
+        let followers = (sim.node(leader).connected_nodes() & (members.voters | members.learners)) - leader.into();
+        self.caught_up = followers & up_to_date_nodes(sim, leader);
+        for follower in (self.caught_up - before).nodes() {
+            self.add(TransitionKind::CaughtUp, follower, Mark::now(sim), self.caught_up == followers);
+        }
+    }
+}
+
+/// The nodes that follow `leader` and have its data. A database replica may keep the lag that its settings give it.
+fn up_to_date_nodes(sim: &dyn Simulation, leader: ProcessId) -> NodeSet {
+    if let Some(state) = sim.replication() {
+        return sim.nodes_where(|node| {
+            let slot = sim.topology().slot(node.id());
+            state.databases.iter().any(|it| it.node == node.id() && it.streams_from == Some(leader))
+                && state.replicas[slot].lag <= state.healthy_replicas[slot].lag
+        });
+    }
+    let Some(log) = sim.inspect(leader).replica else { return NodeSet::default() };
+    sim.nodes_where(|node| {
+        node.known_leader() == Some(leader) && sim.inspect(node.id()).replica.is_some_and(|own| is_same_log(&own, &log))
+    })
+}
