@@ -1,5 +1,5 @@
 ### Text that is needed before the WebAssembly module runs, or without it. scripts/site.mjs writes these messages into
-### index.html and the scripts in assets/, wherever {{id}} appears, and into the static pages.
+### index.html and the scripts in src/js/ and assets/, wherever {{id}} appears, and into the static pages.
 
 # The language's name for itself, shown in the language menu.
 page-language-name = English

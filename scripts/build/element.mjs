@@ -1,9 +1,9 @@
-// Bundles assets/embed into embed.js, which defines the <leader-election> element.
+// Bundles src/js/embed into embed.js, which defines the <leader-election> element.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync, transformSync } from "esbuild";
 
-const SOURCE = join(import.meta.dirname, "../../assets/embed");
+const SOURCE = join(import.meta.dirname, "../../src/js/embed");
 
 /**
  * The result works both as a classic script and as a module. Its `{{id}}` placeholders are still to be filled in.

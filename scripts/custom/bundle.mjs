@@ -9,7 +9,7 @@ import { wordListNotices } from "../site_search/word-lists.mjs";
 import { meteredQuickJs } from "./meter.mjs";
 
 const ROOT = join(import.meta.dirname, "../..");
-const ENTRIES = ["assets/custom/sandbox.js", "assets/custom/editor.js", "assets/site_search/site_search.js"];
+const ENTRIES = ["assets/custom/sandbox.js", "assets/custom/editor.js", "src/js/site_search/site_search.js"];
 
 /**
  * @param {string} site

@@ -17,7 +17,8 @@ const STEPS_BY_PATH = [
   [/(^|\/)(\.[^/]*|[^/]*~|[^/]*\.(tmp|bak|orig)|[^/.]+)$/, []],
   [/^(crates\/[^/]+\/tests|crates\/test-support|src\/cli|scripts\/testing)\//, []],
   [/^crates\/custom\/src\/prelude\.js$|^(assets|scripts)\/custom\//, ["modules"]],
-  [/^assets\/site_search\//, ["modules", "pages"]],
+  [/^(assets|src\/js)\/site_search\//, ["modules", "pages"]],
+  [/^src\/js\//, ["app", "pages"]],
   [/^\.tools\/(src|Cargo)/, ["program", "modules"]],
   [/^(src|crates)\/|^(Cargo\.(toml|lock)|build\.rs)$/, ["program"]],
   // These are also compiled into the program. The app shows the change without waiting for that.

@@ -1,5 +1,5 @@
 // The app's header (src/ui/features/header) as static HTML. Its links and menus work without
-// JavaScript. assets/pages.js adds Search, Share and the theme.
+// JavaScript. src/js/pages.js adds Search, Share and the theme.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Html, markup } from "./html.mjs";

@@ -28,7 +28,7 @@ export function writeSharedFiles(folder) {
     text,
   });
   const css = SHEETS.map((name) => read(`style/${name}.css`)).join("\n");
-  const entryPoints = [join(ROOT, "assets/pages.js")];
+  const entryPoints = [join(ROOT, "src/js/pages.js")];
   const [script] = buildSync({ entryPoints, bundle: true, minify: true, write: false }).outputFiles;
   return {
     styles: write(

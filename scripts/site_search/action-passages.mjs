@@ -1,8 +1,8 @@
-// The searchable passages for what the app can do. assets/site_search/controls.js takes the user to each control.
+// The searchable passages for what the app can do. src/js/site_search/controls.js takes the user to each control.
 
 /**
- * @typedef {import("../../assets/site_search/ranking.js").Passage} Passage
- * @typedef {import("../../assets/site_search/controls.js").Control} Control
+ * @typedef {import("../../src/js/site_search/ranking.js").Passage} Passage
+ * @typedef {import("../../src/js/site_search/controls.js").Control} Control
  * @typedef {{ title: string, about: string, keywords: string, url?: string, control?: Control }} Action
  *   The labels of its control are message IDs.
  */

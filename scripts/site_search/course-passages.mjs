@@ -1,7 +1,7 @@
 // The searchable passages of the system designs, study plans, coding tasks, teaching material and overview pages.
 
 /**
- * @typedef {import("../../assets/site_search/ranking.js").Passage} Passage
+ * @typedef {import("../../src/js/site_search/ranking.js").Passage} Passage
  * @typedef {import("./learn-passages.mjs").Card} Card
  * @typedef {import("./reference-passages.mjs").Messages} Messages
  * @typedef {Record<"question" | "short" | "aloud" | "draw" | "fault", string> & {

@@ -1,9 +1,9 @@
-// Builds one language's search index, which assets/site_search queries in the browser.
+// Builds one language's search index, which src/js/site_search queries in the browser.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { FluentBundle, FluentResource } from "@fluent/bundle";
-import { Analyzer, SENTENCE_BREAK } from "../../assets/site_search/analyzer.js";
-import { Dictionary } from "../../assets/site_search/dictionary.js";
+import { Analyzer, SENTENCE_BREAK } from "../../src/js/site_search/analyzer.js";
+import { Dictionary } from "../../src/js/site_search/dictionary.js";
 import { LOCALES, SOURCE_LANGUAGE, catalog, catalogNames, translate } from "../locales.mjs";
 import { actionPassages } from "./action-passages.mjs";
 import { learnPassages } from "./learn-passages.mjs";
@@ -13,7 +13,7 @@ import { realWords } from "./word-lists.mjs";
 /**
  * @param {string} language
  * @param {import("./learn-passages.mjs").PlayLesson} play
- * @returns {Promise<import("../../assets/site_search/ranking.js").IndexFile>}
+ * @returns {Promise<import("../../src/js/site_search/ranking.js").IndexFile>}
  */
 export async function buildSearchIndex(language, play) {
   const messages = loadMessages(language);
@@ -49,7 +49,7 @@ function contentReader(language) {
 /**
  * Gives passages the other ways in which people ask for them. A test reports keys that match no passage.
  *
- * @param {import("../../assets/site_search/ranking.js").Passage[]} passages
+ * @param {import("../../src/js/site_search/ranking.js").Passage[]} passages
  * @param {Record<string, string>} questions Each key is a path under `#/learn/`. For a passage other than the page's
  *   first, it continues with " > " and the start of that passage's English heading. The questions of "every system"
  *   go to the introduction of each real system.

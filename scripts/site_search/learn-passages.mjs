@@ -2,7 +2,7 @@
 import { coursePassages } from "./course-passages.mjs";
 
 /**
- * @typedef {import("../../assets/site_search/ranking.js").Passage} Passage
+ * @typedef {import("../../src/js/site_search/ranking.js").Passage} Passage
  * @typedef {(name: string) => any} ReadContent Returns a translated content file, such as `lessons/index`.
  * @typedef {{ id: string, title: string, about: string }} Card
  * @typedef {{ title: string, caption: string, number?: number }} Step

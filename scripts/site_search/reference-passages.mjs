@@ -1,13 +1,13 @@
 // The searchable passages of the guide, the glossary, the rule reference and the list of scenarios.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SENTENCE_BREAK } from "../../assets/site_search/analyzer.js";
+import { SENTENCE_BREAK } from "../../src/js/site_search/analyzer.js";
 import { visibleNames } from "../project-files.mjs";
 import { SOURCE_LANGUAGE } from "../locales.mjs";
 import { guideSections } from "../pages/guide-source.mjs";
 
 /**
- * @typedef {import("../../assets/site_search/ranking.js").Passage} Passage
+ * @typedef {import("../../src/js/site_search/ranking.js").Passage} Passage
  * @typedef {{ ids: string[], text: (id: string, values?: Record<string, string>) => string }} Messages `text` is "" for an unknown ID.
  */
 

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { assemble } from "../../assets/offline.js";
-import { createSearch } from "../../assets/site_search/site_search.js";
+import { createSearch } from "../../src/js/site_search/site_search.js";
 import { QUESTION_SETS } from "../scripts/site_search_questions.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { SearchPage } from "./pages/site_search.mjs";

@@ -292,7 +292,7 @@ fn version_numbers_match_the_cargo_manifest() {
     for (file, expected) in [
         ("package.json", format!("\"version\": \"{version}\"")),
         ("index.html", format!("content=\"Conclave {version}\"")),
-        ("assets/embed/element.js", format!("static version = \"{version}\"")),
+        ("src/js/embed/element.js", format!("static version = \"{version}\"")),
     ] {
         let text = fs::read_to_string(file).unwrap_or_else(|error| panic!("{file}: {error}"));
         assert!(text.contains(&expected), "{file} should contain {expected}");

@@ -18,7 +18,7 @@ fn the_storage_prefix_is_defined_once() {
 #[test]
 fn scripts_use_only_storage_keys_that_the_app_defines() {
     let app: String = rust_files("src/ui").iter().flat_map(|path| code_lines(path)).collect();
-    for script in ["assets/pages.js", "assets/rescue.js"] {
+    for script in ["src/js/pages.js", "assets/rescue.js"] {
         let text = fs::read_to_string(script).expect("the script");
         let names: Vec<&str> = text.split(STORAGE_PREFIX).skip(1).filter_map(|rest| rest.split('"').next()).collect();
         assert!(!names.is_empty(), "{script} no longer uses the prefix");

@@ -50,6 +50,8 @@ test("an edit repeats only the steps that it affects", () => {
     "docs/protocols/raft.md": ["app", "pages"],
     "guide/en.md": ["pages"],
     "assets/custom/editor.js": ["modules"],
+    "src/js/embed/element.js": ["app", "pages"],
+    "src/js/site_search/ranking.js": ["modules", "pages"],
     "docs/cli.md": [],
     "src/cli/main.rs": [],
     "crates/engine/tests/sim/main.rs": [],

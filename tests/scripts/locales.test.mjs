@@ -70,7 +70,8 @@ test("an overlay that no longer fits its English file is rejected with the path"
 });
 
 test("page.ftl has exactly the messages that the page and its scripts use", () => {
-  const templates = [read("index.html"), ...readdirSync("assets", { recursive: true }).filter((file) => file.endsWith(".js")).map((file) => read("assets", file))];
+  const scriptsIn = (folder) => readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".js")).map((file) => read(folder, file));
+  const templates = [read("index.html"), ...scriptsIn("assets"), ...scriptsIn("src/js")];
   const generators = readdirSync("scripts/pages", { recursive: true }).filter((file) => file.endsWith(".mjs")).map((file) => read("scripts/pages", file));
   const used = new Set([...templates, ...generators].join("").match(/(?<=\{\{|text\(")page-[a-z-]+/g));
   assert.deepEqual([...messages("en", "page").keys()].sort(), [...used].sort());

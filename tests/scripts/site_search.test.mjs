@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { visibleNames } from "../../scripts/project-files.mjs";
-import { createSearch } from "../../assets/site_search/site_search.js";
+import { createSearch } from "../../src/js/site_search/site_search.js";
 import { languages } from "../../scripts/locales.mjs";
 import { buildSearchIndex } from "../../scripts/site_search/index.mjs";
 import { realWords } from "../../scripts/site_search/word-lists.mjs";

@@ -1,4 +1,4 @@
-//! The search page. `assets/site_search` ranks the passages.
+//! The search page. `src/js/site_search` ranks the passages.
 
 pub mod page;
 mod results;

@@ -1,4 +1,4 @@
-//! The run that this tab last showed on Play, to which the header's Play link returns. `assets/pages.js` reads it too.
+//! The run that this tab last showed on Play, to which the header's Play link returns. `src/js/pages.js` reads it too.
 
 use crate::ui::browser::storage::{Area, storage_key};
 

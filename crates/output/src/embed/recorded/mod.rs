@@ -1,7 +1,7 @@
-//! The `recording` attribute, from which `assets/embed/recorded` plays a figure without the engine.
+//! The `recording` attribute, from which `src/js/embed/recorded` plays a figure without the engine.
 //!
 //! Its value is the format's version, a period, and zlib-compressed JSON in base64url. That survives templates, Markdown
-//! and minifiers, and it is never taken for text. `assets/embed/recorded/format.js` describes the JSON. Authors paste
+//! and minifiers, and it is never taken for text. `src/js/embed/recorded/format.js` describes the JSON. Authors paste
 //! recordings into their pages, so the player must keep reading every version.
 
 mod clock;

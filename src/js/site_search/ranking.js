@@ -1,5 +1,5 @@
 // Ranks passages by how much of the query their text covers, and by how close the query is to one of their headings.
-// To make a passage easier to find, add a question to questions.en.json rather than a rule here.
+// To make a passage easier to find, add a question to assets/site_search/questions.en.json rather than a rule here.
 import MiniSearch from "minisearch";
 import { Analyzer } from "./analyzer.js";
 import { Dictionary } from "./dictionary.js";

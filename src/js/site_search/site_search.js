@@ -1,4 +1,4 @@
-// The entry point of the site search, which src/ui/features/site_search.rs and assets/pages.js import. scripts/site_search
+// The entry point of the site search, which src/ui/features/site_search.rs and src/js/pages.js import. scripts/site_search
 // builds the index.
 import { followControlLink, playUrl } from "./controls.js";
 import { Ranker } from "./ranking.js";
