@@ -45,7 +45,7 @@ check:
 show:
 	@scripts/install.sh tests
 	@node scripts/serve.mjs --build
-	@PAGE=target/served SLOW_MO=300 node_modules/.bin/playwright test --project=app --headed --workers 1 --timeout 0 --grep "$(TEST)"
+	@PAGE=target/served SLOW_MO=300 node_modules/.bin/playwright test -c tests --project=app --headed --workers 1 --timeout 0 --grep "$(TEST)"
 
 golden:
 	@scripts/golden.sh

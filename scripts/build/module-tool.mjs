@@ -1,4 +1,4 @@
-// Compiles and runs the WebAssembly post-processor in .tools.
+// Compiles and runs the WebAssembly post-processor in scripts/.wasm-tool.
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -23,7 +23,7 @@ export function enableSplitting() {
 function toolBuild() {
   const features = existsSync(SPLIT_MARKER) ? ["--features", "split"] : [];
   return {
-    args: ["--quiet", "--manifest-path", join(ROOT, ".tools/Cargo.toml"), ...features],
+    args: ["--quiet", "--manifest-path", join(ROOT, "scripts/.wasm-tool/Cargo.toml"), ...features],
     env: separateDirectory("module-tool"),
   };
 }
@@ -34,7 +34,7 @@ export async function compileTool() {
   return executable;
 }
 
-/** @param {string[]} args See .tools/src/main.rs. */
+/** @param {string[]} args See scripts/.wasm-tool/src/main.rs. */
 export function runTool(...args) {
   executable ??= cargoBuildSync(toolBuild()).executable;
   execFileSync(executable, args, { stdio: ["ignore", "ignore", "inherit"] });

@@ -17,8 +17,8 @@ const DIST = "dist";
 /** Holds the inputs of the last finished build. */
 const STAMP = "target/built";
 const SOURCES = [
-  /^(src|crates\/[^/]+\/(?!tests)\w+|\.cargo|\.tools|locales|style|assets|guide|npm|docs\/protocols|scripts)\//,
-  /(^|\/)Cargo\.(toml|lock)$|^(build\.rs|index\.html|package-lock\.json)$/,
+  /^(src|crates\/[^/]+\/(?!tests)\w+|\.cargo|locales|style|assets|guide|npm|docs\/protocols|scripts)\//,
+  /(^|\/)Cargo\.(toml|lock)$|^(index\.html|package-lock\.json)$/,
 ];
 const MINIFIED_SCRIPTS = ["boot.js", "rescue.js"];
 

@@ -1,4 +1,4 @@
-// QuickJS's WebAssembly module with a fuel counter (.tools/src/meter.rs).
+// QuickJS's WebAssembly module with a fuel counter (scripts/.wasm-tool/src/meter.rs).
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

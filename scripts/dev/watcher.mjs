@@ -9,7 +9,7 @@ import { watch } from "chokidar";
  */
 
 const SOURCE =
-  /^(src|crates|locales|style|assets|guide|docs|npm|scripts|\.tools)(\/|$)|^(index\.html|build\.rs|Cargo\.\w+)$/;
+  /^(src|crates|locales|style|assets|guide|docs|npm|scripts)(\/|$)|^(index\.html|Cargo\.\w+)$/;
 
 /** @type {[pattern: RegExp, steps: Step[]][]} The first match applies. */
 const STEPS_BY_PATH = [
@@ -19,12 +19,12 @@ const STEPS_BY_PATH = [
   [/^crates\/custom\/src\/prelude\.js$|^(assets|scripts)\/custom\//, ["modules"]],
   [/^(assets|src\/js)\/site_search\//, ["modules", "pages"]],
   [/^src\/js\//, ["app", "pages"]],
-  [/^\.tools\/(src|Cargo)/, ["program", "modules"]],
-  [/^(src|crates)\/|^(Cargo\.(toml|lock)|build\.rs)$/, ["program"]],
+  [/^scripts\/\.wasm-tool\/(src|Cargo)/, ["program", "modules"]],
+  [/^(src|crates)\/|^Cargo\.(toml|lock)$/, ["program"]],
   // These are also compiled into the program. The app shows the change without waiting for that.
   [/^(style\/(tokens|stage)\.css|assets\/chunks\.txt)$/, ["app", "pages", "program"]],
   [/^(guide|npm|scripts\/(pages|site_search))\/|^style\/article/, ["pages"]],
-  [/^docs\/(?!protocols\/)|^\.tools\//, []],
+  [/^docs\/(?!protocols\/)|^scripts\/\.wasm-tool\//, []],
   [/./, ["app", "pages"]],
 ];
 

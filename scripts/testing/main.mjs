@@ -14,7 +14,7 @@ Options:
   --require-tools  fail a stage whose tool is missing, instead of skipping it
   --list           print the selected stages without running them
 
-Set CHROMIUM=PATH to choose the browser. To run single browser tests after make build: npx playwright test --project=app NAME`;
+Set CHROMIUM=PATH to choose the browser. To run single browser tests after make build: npx playwright test -c tests --project=app NAME`;
 
 const OPTIONS = ["--after-quick", "--require-tools", "--list"];
 

@@ -9,7 +9,7 @@ import { lintedScripts } from "./files.mjs";
 const LONG_TESTS = "long::";
 const TEST_FULL = ["cargo", "test-full", "--locked", "--no-fail-fast", "--test", "*"];
 
-const TOOL_MANIFEST = ["--manifest-path", ".tools/Cargo.toml"];
+const TOOL_MANIFEST = ["--manifest-path", "scripts/.wasm-tool/Cargo.toml"];
 const RAFT_RS_MANIFEST = ["--manifest-path", "tests/raft-rs/Cargo.toml"];
 const FILES = projectFiles();
 const SCRIPT_TESTS = FILES.filter((file) => /^tests\/scripts\/.*\.test\.mjs$/.test(file));
@@ -22,7 +22,7 @@ const UNOPTIMIZED = ["--config", "profile.dev.package.conclave-engine.opt-level=
 const clippy = (/** @type {string[]} */ ...args) => ["cargo", "clippy", "--locked", ...args, "--", "-Dwarnings"];
 const cargoTest = (/** @type {string[]} */ ...args) => ["cargo", "test", "--locked", "--no-fail-fast", ...args];
 const nodeTest = (/** @type {string[]} */ ...files) => ["node", "--test", "--test-reporter=spec", ...files];
-const playwright = (/** @type {string[]} */ ...args) => ["playwright", "test", ...args];
+const playwright = (/** @type {string[]} */ ...args) => ["playwright", "test", "--config=tests", ...args];
 const firstMissing = (/** @type {string[]} */ ...programs) => programs.find((program) => !findProgram(program));
 
 /** @type {import("./runner.mjs").Stage[]} */

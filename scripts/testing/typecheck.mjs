@@ -8,7 +8,7 @@ import { ALGORITHM_FOLDERS, lintedScripts } from "./files.mjs";
 const files = lintedScripts()
   .javascript.filter((file) => !["tests/", ...ALGORITHM_FOLDERS].some((folder) => file.startsWith(folder)))
   .map((file) => join(ROOT, file));
-const { config } = ts.readConfigFile(join(ROOT, "tsconfig.json"), ts.sys.readFile);
+const { config } = ts.readConfigFile(join(ROOT, "scripts/tsconfig.json"), ts.sys.readFile);
 const { options, errors } = ts.convertCompilerOptionsFromJson(config.compilerOptions, ROOT);
 const program = ts.createProgram(files, options);
 

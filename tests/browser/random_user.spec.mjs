@@ -1,6 +1,6 @@
 // An impatient user clicks, types and navigates at random on every page. Odd seeds delay downloads.
 //
-//   RANDOM_USER_SEEDS=101-150 RANDOM_USER_STEPS=200 npx playwright test --project=app random_user
+//   RANDOM_USER_SEEDS=101-150 RANDOM_USER_STEPS=200 npx playwright test -c tests --project=app random_user
 //
 // The steps count per seed. A seed fixes the choices but not the app's timing, so a race may need --repeat-each.
 import { parseSeeds } from "./random_user/random.mjs";

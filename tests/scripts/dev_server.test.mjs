@@ -52,6 +52,7 @@ test("an edit repeats only the steps that it affects", () => {
     "assets/custom/editor.js": ["modules"],
     "src/js/embed/element.js": ["app", "pages"],
     "src/js/site_search/ranking.js": ["modules", "pages"],
+    "scripts/.wasm-tool/src/meter.rs": ["program", "modules"],
     "docs/cli.md": [],
     "src/cli/main.rs": [],
     "crates/engine/tests/sim/main.rs": [],

@@ -1,5 +1,5 @@
-//! Embeds the built-in exercises and experiments in the CLI, and makes the linker keep the relocations that .tools needs to
-//! split the wasm module into chunks.
+//! Embeds the built-in exercises and experiments in the CLI, and makes the linker keep the relocations that
+//! scripts/.wasm-tool needs to split the wasm module into chunks.
 
 #![allow(clippy::disallowed_methods, reason = "Cargo passes the enabled features in the environment")]
 
@@ -7,7 +7,7 @@ use std::path::Path;
 use std::{env, fs, io};
 
 fn main() -> io::Result<()> {
-    println!("cargo:rerun-if-changed=build.rs");
+    println!("cargo:rerun-if-changed=src/build.rs");
     if env::var_os("CARGO_FEATURE_SPLIT").is_some() {
         println!("cargo:rustc-link-arg-bins=--emit-relocs");
     }

@@ -1,13 +1,14 @@
-// The browser tests. PAGE names the build to test, which is dist/ by default.
+// The browser tests: npx playwright test -c tests
+// PAGE names the build to test, which is dist/ by default.
 import { defineConfig } from "@playwright/test";
-import { chromiumOptions } from "./scripts/chromium.mjs";
-import { DISABLE_FEATURES } from "./scripts/testing/chromium-features.mjs";
+import { chromiumOptions } from "../scripts/chromium.mjs";
+import { DISABLE_FEATURES } from "../scripts/testing/chromium-features.mjs";
 
 const { args = [], ...chromium } = chromiumOptions();
 
 export default defineConfig({
   testMatch: "*.spec.mjs",
-  outputDir: "test-output",
+  outputDir: "../test-output",
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   retries: 0,
@@ -22,7 +23,7 @@ export default defineConfig({
     launchOptions: { ...chromium, args: [...args, DISABLE_FEATURES], slowMo: Number(process.env.SLOW_MO ?? 0) },
   },
   projects: [
-    { name: "app", testDir: "tests/browser" },
-    { name: "packaging", testDir: "tests/packaging" },
+    { name: "app", testDir: "browser" },
+    { name: "packaging", testDir: "packaging" },
   ],
 });
