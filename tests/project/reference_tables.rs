@@ -1,6 +1,6 @@
-//! Generates the manual's tables of commands, options and scenario fields from the CLI's help and its JSON Schema.
+//! Generates the manual's tables of options and scenario fields from the CLI's help and its JSON Schema.
 //!
-//! A comment such as ``<!-- Generated from `conclave-cli run --help` -->`` names the source of the table below it.
+//! A comment such as ``<!-- Generated from `conclave-cli export --help` -->`` names the source of the table below it.
 #![allow(clippy::disallowed_methods, reason = "runs the CLI")]
 
 use conclave_formats::document::aliases;
@@ -9,24 +9,8 @@ use conclave_test_support::repo;
 use serde_json::Value;
 use std::process::Command;
 
-const PAGES: [&str; 3] = ["docs/cli.md", "docs/documents.md", "docs/embedding.md"];
+const PAGES: [&str; 2] = ["docs/documents.md", "docs/embedding.md"];
 const MARKER: &str = "<!-- Generated from `conclave-cli ";
-
-/// Where the manual explains a command.
-const COMMAND_LINKS: &[(&str, &str)] = &[
-    ("run", "#running-a-scenario"),
-    ("export", "embedding.md#images"),
-    ("lab", "lab.md"),
-    ("search", "searching.md"),
-    ("check", "documents.md#errors-and-warnings"),
-    ("schema", "documents.md#editor-support"),
-    ("link", "#making-a-link"),
-    ("html", "site-generators.md#other-generators"),
-    ("mdbook", "site-generators.md#mdbook"),
-    ("log", "logs.md"),
-    ("grade", "teaching.md#grading"),
-    ("completions", "#shell-completion"),
-];
 
 /// Where the manual explains a scenario field.
 const FIELD_LINKS: &[(&str, &str)] = &[
@@ -63,7 +47,7 @@ fn help_rows(help: &str, heading: &str) -> String {
                 Some(with_default) => with_default.replace("[default: ", "Default: ") + ".",
                 None => description.trim().to_owned(),
             };
-            row(&name.replace(['<', '>'], ""), &description, COMMAND_LINKS)
+            row(&name.replace(['<', '>'], ""), &description, &[])
         })
         .collect()
 }
@@ -82,7 +66,6 @@ fn table(arguments: &str) -> String {
     let output = String::from_utf8(output.stdout).expect("UTF-8");
     let (heading, rows) = match arguments {
         "schema" => ("Field", field_rows(&output)),
-        "--help" => ("Command", help_rows(&output, "Commands:")),
         _ => ("Option", help_rows(&output, "Options:")),
     };
     assert!(!rows.is_empty(), "conclave-cli {arguments} printed nothing to list");
