@@ -8,8 +8,7 @@ import { watch } from "chokidar";
  *   the app's other files, and the static pages with the search index.
  */
 
-const SOURCE =
-  /^(src|crates|locales|style|assets|guide|docs|npm|scripts)(\/|$)|^(index\.html|Cargo\.\w+)$/;
+const SOURCE = /^(src|crates|locales|style|assets|guide|docs|npm|scripts)(\/|$)|^(index\.html|Cargo\.\w+)$/;
 
 /** @type {[pattern: RegExp, steps: Step[]][]} The first match applies. */
 const STEPS_BY_PATH = [

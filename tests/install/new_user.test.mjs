@@ -27,7 +27,9 @@ test("make serve shows an election and the guide", () =>
     user,
     async (url) => {
       assert.match(await (await fetch(`${url}guide`)).text(), /<leader-election/);
-      run(["node_modules/.bin/playwright", "test", "--config=tests", "--project=app", "journeys", "--grep=failover"], { APP_URL: url });
+      run(["node_modules/.bin/playwright", "test", "--config=tests", "--project=app", "journeys", "--grep=failover"], {
+        APP_URL: url,
+      });
     },
   ));
 
