@@ -6,10 +6,14 @@ on:
 permissions:
   contents: read
 jobs:
-  test:
-    uses: ./.github/workflows/tests.yml
+  ci:
+    uses: ./.github/workflows/test-job.yml
+    with: { name: ci, command: .ci/run }
+  packaging:
+    uses: ./.github/workflows/test-job.yml
+    with: { name: packaging, command: make test-packaging }
   pack:
-    needs: test
+    needs: [ci, packaging]
     permissions:
       contents: write
     runs-on: ubuntu-24.04

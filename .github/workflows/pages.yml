@@ -9,10 +9,11 @@ permissions:
   contents: read
 concurrency: pages
 jobs:
-  test:
-    uses: ./.github/workflows/tests.yml
+  ci:
+    uses: ./.github/workflows/test-job.yml
+    with: { name: ci, command: .ci/run }
   publish:
-    needs: test
+    needs: [ci]
     permissions:
       contents: read
       pages: write

@@ -4,7 +4,7 @@ inputs:
   rust:
     description: A Rust release or channel. The default is pinned, because a newer Clippy would report new warnings.
   node:
-    description: A Node.js version. The default is a long-term support release.
+    description: A Node.js version. The default is pinned to one long-term support release, so that an update can't block publishing.
 runs:
   using: composite
   steps:
@@ -18,5 +18,5 @@ runs:
         echo "RUSTUP_TOOLCHAIN=$RUST_VERSION" >> "$GITHUB_ENV"
     - uses: actions/setup-node@v5
       with:
-        node-version: ${{ inputs.node || '24' }}
+        node-version: ${{ inputs.node || '24.24.0' }}
         package-manager-cache: false
