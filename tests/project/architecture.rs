@@ -301,7 +301,7 @@ fn version_numbers_match_the_cargo_manifest() {
 
 #[test]
 fn paths_in_the_contributor_docs_exist() {
-    for page in ["CONTRIBUTING.md", "docs/architecture.md"] {
+    for page in ["CONTRIBUTING.md", "docs/architecture.md", "docs/checklists.md"] {
         let text = fs::read_to_string(page).expect("the page");
         let names = text.split('`').skip(1).step_by(2);
         let paths = names.filter(|name| name.contains('/') && !name.contains([' ', '*']) && !name.contains("://"));
