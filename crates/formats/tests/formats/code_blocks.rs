@@ -57,7 +57,7 @@ fn an_invalid_value_is_an_error_on_the_opening_fence() {
         ("start=3s stop=2s", "must be earlier"),
         ("loop", "needs the option \"stop\""),
     ] {
-        let errors = Block { text: CRASH, options }.html("").expect_err(options);
+        let errors = Block { text: CRASH, options }.html("/app/").expect_err(options);
         assert_eq!((errors.len(), errors[0].line), (1, OPTIONS_LINE), "{options}");
         assert!(options.starts_with(&errors[0].path) && errors[0].message.contains(expected), "{errors:?}");
     }

@@ -54,17 +54,18 @@ fn an_action_without_an_effect_is_reported_with_its_cause() {
 }
 
 #[test]
-fn the_after_trap_gets_a_value_that_fixes_it() {
-    let story = |delay: &str| {
-        let resume = format!("{{ after: {delay}, resume: leader }}");
+fn the_after_trap_gets_a_trigger_that_fixes_it() {
+    let story = |trigger: &str| {
+        let resume = format!("{{ {trigger}, resume: leader }}");
         lease(WORK, &[PAUSE, "{ when: elected, caption: x }", &resume])
     };
-    assert_warns(&story("2s"), &["\"resume\", runs first", "counts from the previous action (\"pause\")"]);
-    let warning = warnings(&story("2s")).remove(0);
-    let value = warning.split("write after: ").nth(1).and_then(|rest| rest.split(' ').next()).expect("a value");
-    assert_eq!(warnings(&story(value)), [""; 0]);
+    assert_warns(
+        &story("after: 2s"),
+        &["write wait: 2s", "\"resume\", runs first", "counts from the previous action (\"pause\")"],
+    );
+    assert_eq!(warnings(&story("wait: 2s")), [""; 0]);
     let text = lease("", &["{ at: 3s, caption: x }", "{ after: 1s, crash: a }"]);
-    assert_warns(&text, &["runs at 1s, before the caption \"x\"", "write after: 4s"]);
+    assert_warns(&text, &["runs at 1s, before the caption \"x\"", "write wait: 1s"]);
 }
 
 #[test]
