@@ -18,10 +18,12 @@ pub fn with_press_option(recording: Recording, panel: Box<dyn Fn(Recording) -> A
     };
     let toggle = move |event| includes_press.set(event_target_checked(&event));
     view! {
-        <label class="check">
-            <input type="checkbox" disabled=is_disabled prop:checked=includes_press on:change=toggle/>
-            {label}
-        </label>
+        <div class="chip-row">
+            <label class="check">
+                <input type="checkbox" disabled=is_disabled prop:checked=includes_press on:change=toggle/>
+                {label}
+            </label>
+        </div>
         {content}
     }
     .into_any()
