@@ -25,7 +25,7 @@ error-caption-wrong-written-item = diese Bildunterschrift nennt "{ $item } { $na
 # The error-cause-* messages are inserted as $cause above.
 error-cause-never-true = die Bedingung ist von { $from } bis zum Ende der Prüfung bei { $to } falsch
 error-cause-no-node = nur diese Auslöser beziehen sich auf einen Knoten: { $triggers }
-error-cause-service-detects = hier erkennt der Dienst den Ausfall, nicht ein Knoten
+error-cause-not-a-node = hier bezieht sich der Auslöser auf den Dienst oder den Speicher, nicht auf einen Knoten
 error-cause-transition-passed = es geschieht zuletzt bei { $time } ({ $node }), aber dieser Eintrag wartet erst ab { $from }
 error-cause-transition-elsewhere = nach { $from } geschieht es nur bei { $nodes }; wähle mit "node" den Knoten, auf den der Eintrag wartet
 error-cause-no-work = die Leader schreiben nichts in den Speicher; ergänze work: { "{" } job: scheduler { "}" }

@@ -27,7 +27,7 @@ error-caption-wrong-written-item = this caption says "{ $item } { $named }", but
 # The error-cause-* messages are inserted as $cause above.
 error-cause-never-true = it is false from { $from } to { $to }, where the check ends
 error-cause-no-node = only these triggers refer to a node: { $triggers }
-error-cause-service-detects = here the service detects the failure, not a node
+error-cause-not-a-node = here the trigger refers to the service or the store, not to a node
 error-cause-transition-passed = it last happens at { $time } ({ $node }), but this entry only starts waiting at { $from }
 error-cause-transition-elsewhere = after { $from }, it happens only to { $nodes }; choose the node to wait for with "node"
 error-cause-no-work = leaders write nothing to the store; add work: { "{" } job: scheduler { "}" }

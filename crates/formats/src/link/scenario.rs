@@ -187,7 +187,10 @@ fn write_condition(condition: Condition, encoder: &mut Encoder) {
         Condition::InvoiceSent => encoder.write_u8(14),
         Condition::Transition(kind, nodes) => {
             encoder.write_u8(15);
-            encoder.write_u8(kind as u8);
+            encoder.write_u8(kind.index() as u8);
+            if let TransitionKind::Received(message) = kind {
+                encoder.write_u8(message);
+            }
             write_nodes(nodes, encoder);
         }
         Condition::Working(writes) => {
@@ -213,6 +216,9 @@ fn read_condition(tag: u8, decoder: &mut Decoder<'_>) -> Condition {
         13 => Condition::RunClaimed,
         14 => Condition::InvoiceSent,
         15 => match TransitionKind::ALL.get(usize::from(decoder.read_u8())) {
+            Some((TransitionKind::Received(_), _)) => {
+                Condition::Transition(TransitionKind::Received(decoder.read_u8()), read_nodes(decoder))
+            }
             Some(&(kind, _)) => Condition::Transition(kind, read_nodes(decoder)),
             None => decoder.fail_with(Condition::Elected),
         },

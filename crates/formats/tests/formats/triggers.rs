@@ -106,7 +106,10 @@ fn an_action_can_wait_for_the_isr_to_change_for_several_brokers() {
     let mut sim = recording.scenario.open().expect("opens").checkpoint();
     run_fast(sim.as_mut(), &mut Scheduler::new(&recording), &[], 10 * SECOND);
     assert_eq!(sim.node(ProcessId::Node(1)).status_since(), cues[0].at);
+    assert_survives_files_and_links(recording);
+}
 
+fn assert_survives_files_and_links(recording: Recording) {
     assert_eq!(parse_scenario(&format_scenario_yaml(&recording)), Ok(recording.clone()));
     let link = RunSource::from_recording(recording.clone()).url;
     assert_eq!(RunSource::parse(&link).expect("a link").recordings, [recording]);
@@ -146,6 +149,29 @@ fn single_decree_paxos_wins_promises_and_commits() {
     let script = ["at: 0s, request: A, to: 2", "when: vote won, caption: '{node}'", "when: committed, caption: Done"];
     let (_, cues) = story(SINGLE_DECREE, &script);
     assert!(cues[0].text == "N2" && cues[1].at > cues[0].at + MILLISECOND);
+}
+
+#[test]
+fn an_adopted_value_commits_and_an_entry_can_wait_for_a_message() {
+    let script = [
+        "at: 0s, cut: { from: 1, to: 3 }",
+        "wait: 0s, request: A, to: 1",
+        "when: received, kind: Accept, node: 2, crash: 1, caption: '{node}'",
+        "wait: 1s, request: B, to: 3",
+        "when: committed, caption: '{node}'",
+    ];
+    let (recording, cues) = story(SINGLE_DECREE, &script);
+    let accepted = |at| state_at(&recording, at, |sim| sim.inspect(ProcessId::Node(2)).acceptor?.accepted_value);
+    assert_eq!([accepted(cues[0].at - 1).is_some(), accepted(cues[0].at).is_some()], [false, true]);
+    assert_eq!([&cues[0].text, &cues[1].text], ["N2", "N3"]);
+    assert_survives_files_and_links(recording);
+}
+
+#[test]
+fn a_story_skips_a_first_election_that_has_no_caption() {
+    let (recording, _) = story("raft", &["when: followed, request: x", "when: committed, caption: Done"]);
+    let start = Story::plan(&recording, None, None).expect("a story").span().from;
+    assert!(state_at(&recording, start, |sim| sim.leader().is_some()));
 }
 
 #[test]

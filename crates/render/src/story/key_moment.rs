@@ -18,7 +18,8 @@ const AFTERMATH: Micros = 400 * MILLISECOND;
 const CAPTION_DELAY: Micros = SECOND / 2;
 
 /// The time at which a story starts by default: at the first caption, unless an action comes before it. It then starts
-/// just before that action, or at 0 if no leader is established by then.
+/// just before that action, or at 0 if no leader is established by then. With captions, it skips a first election that
+/// none of them tells.
 ///
 /// # Errors
 /// Fails if the scenario is invalid.
@@ -30,7 +31,7 @@ pub fn default_start(recording: &Recording, captions: &CaptionTrack) -> Result<M
         (_, Some(action)) => {
             let first_leader = player.sim().facts().tenures().first().map(|tenure| tenure.from);
             let start = shortly_before(&mut player, action);
-            if first_leader.is_some_and(|elected| elected <= start) { start } else { 0 }
+            first_leader.filter(|&elected| elected <= start || first_caption.is_some()).map_or(0, |it| it.max(start))
         }
         _ => 0,
     })

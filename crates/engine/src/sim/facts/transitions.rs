@@ -3,9 +3,9 @@
 use super::commits::is_same_log;
 use super::failovers::Mark;
 use super::{Facts, RecordedFacts};
-use crate::sim::{CoordinationState, NodeSet, ProcessId, Simulation};
+use crate::sim::{CoordinationState, EventKind, NodeSet, ProcessId, Simulation};
+use std::mem::discriminant;
 
-/// Links store a kind as its number, so only append to this list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TransitionKind {
     /// A node or the service concludes that it has no working leader.
@@ -18,23 +18,30 @@ pub enum TransitionKind {
     StepsDown,
     /// The controller adds a broker to the in-sync replicas, or removes it.
     IsrChanged,
-    /// A node acknowledges a client's write.
+    /// A node acknowledges a client's write. In single-decree Paxos, it learns the chosen value.
     Committed,
+    /// A process handles a message of this kind.
+    Received(u8),
 }
 
 impl TransitionKind {
-    /// Every kind, with its name in scenario files.
-    pub const ALL: [(TransitionKind, &str); 6] = [
+    /// Every kind, with its name in scenario files. Links store a kind as its index, so only append to this list.
+    pub const ALL: [(TransitionKind, &str); 7] = [
         (TransitionKind::Detected, "detected"),
         (TransitionKind::VoteWon, "vote won"),
         (TransitionKind::CaughtUp, "caught up"),
         (TransitionKind::StepsDown, "steps down"),
         (TransitionKind::IsrChanged, "ISR changed"),
         (TransitionKind::Committed, "committed"),
+        (TransitionKind::Received(0), "received"),
     ];
 
+    pub fn index(self) -> usize {
+        TransitionKind::ALL.iter().take_while(|(kind, _)| discriminant(kind) != discriminant(&self)).count()
+    }
+
     pub fn name(self) -> &'static str {
-        TransitionKind::ALL[self as usize].1
+        TransitionKind::ALL[self.index()].1
     }
 
     /// Whether it means anything in this cluster.
@@ -46,6 +53,7 @@ impl TransitionKind {
             TransitionKind::CaughtUp => sim.elects_leader() && (has_logs() || sim.replication().is_some()),
             TransitionKind::IsrChanged => sim.facts().isr().is_some(),
             TransitionKind::Committed => has_logs() || !sim.elects_leader(),
+            TransitionKind::Received(_) => true,
         }
     }
 }
@@ -97,6 +105,7 @@ pub(super) struct TransitionTracker {
     chosen: Option<ProcessId>,
     /// The proposers of single-decree Paxos that are in phase 2.
     proposing: NodeSet,
+    /// The nodes that have the leader's log, or know the chosen value.
     caught_up: NodeSet,
     isr: NodeSet,
 }
@@ -117,6 +126,12 @@ impl TransitionTracker {
         if let Some(step_down) = facts.step_downs.last() {
             self.add(TransitionKind::StepsDown, step_down.node, Mark { at: step_down.at, event: step_down.step }, true);
         }
+        if let Some(EventKind::Delivered { message }) = facts.step.trigger {
+            self.add(TransitionKind::Received(message.kind), process, now, true);
+        }
+        if !sim.elects_leader() {
+            return self.update_single_decree(sim, process);
+        }
         if facts.step.acknowledged.is_some() {
             self.add(TransitionKind::Committed, process, now, true);
         }
@@ -136,12 +151,18 @@ impl TransitionTracker {
         }
     }
 
-    fn vote_winner(&mut self, sim: &dyn Simulation, process: ProcessId, is_chosen: bool) -> Option<ProcessId> {
-        if !sim.elects_leader() {
-            let proposing =
-                sim.nodes_where(|node| sim.inspect(node.id()).acceptor.is_some_and(|it| it.proposing.is_some()));
-            return (proposing - std::mem::replace(&mut self.proposing, proposing)).nodes().next();
+    fn update_single_decree(&mut self, sim: &dyn Simulation, node: ProcessId) {
+        let Some(state) = node.is_node().then(|| sim.inspect(node).acceptor).flatten() else { return };
+        if state.proposing.is_some() && !self.proposing.contains(node) {
+            self.add(TransitionKind::VoteWon, node, Mark::now(sim), true);
         }
+        self.proposing.set(node, state.proposing.is_some());
+        if state.first_chosen.is_some() && self.caught_up.insert(node) {
+            self.add(TransitionKind::Committed, node, Mark::now(sim), true);
+        }
+    }
+
+    fn vote_winner(&mut self, sim: &dyn Simulation, process: ProcessId, is_chosen: bool) -> Option<ProcessId> {
         let tenure_count = sim.facts().tenures().len();
         if std::mem::replace(&mut self.tenure_count, tenure_count) < tenure_count {
             let announced = self.chosen.take();

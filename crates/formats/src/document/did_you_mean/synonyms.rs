@@ -103,6 +103,7 @@ const TRANSITIONS: SynonymTable = &[
     ("steps down", "stepdown steppeddown demoted deposed leaderstepsdown"),
     ("ISR changed", "isr isrshrinks isrshrunk isrexpands isrgrows"),
     ("committed", "commit commits acknowledged acked chosen"),
+    ("received", "receives delivered arrives message"),
 ];
 
 /// The names that protocols and etcd use for message types. Unlike the other tables, these are accepted as input.

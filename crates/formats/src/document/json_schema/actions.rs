@@ -8,7 +8,7 @@ use crate::document::scenario::disk_timing::SLOW_DISK_FIELDS;
 use crate::document::scenario::figure::CAPTION_FIELD;
 use crate::document::scenario::network_links::ENDPOINT_FIELDS;
 use crate::document::scenario::script::condition_names;
-use crate::document::scenario::triggers::{NODE_FIELD, TRIGGERS, WAIT_FIELD, transition_names};
+use crate::document::scenario::triggers::{KIND_FIELD, NODE_FIELD, TRIGGERS, WAIT_FIELD, transition_names};
 use crate::figure_rules::{MAX_CAPTION_CHARS, MAX_CAPTIONS, MAX_LABEL_CHARS};
 use conclave_engine::scenarios::NAMED_CONDITIONS;
 use conclave_engine::sim::faults::descriptions::{
@@ -105,6 +105,8 @@ pub fn define_entries(definitions: &mut Map<String, Value>) {
     for object in [&mut entry, &mut caption] {
         TRIGGERS.into_iter().for_each(|name| object.add(name, with_description(name, trigger(name))));
         let nodes = json!({ "anyOf": [reference("process"), { "type": "array", "items": reference("process") }] });
+        object
+            .add(KIND_FIELD, described("The kind of message that `received` waits for.", json!({ "type": "string" })));
         object.add(NODE_FIELD, with_description(NODE_FIELD, nodes));
         object.add(CAPTION_FIELD, text.clone());
     }
@@ -117,7 +119,7 @@ pub fn define_entries(definitions: &mut Map<String, Value>) {
 
     let mut dependencies: Map<String, Value> =
         options.into_iter().map(|(name, actions)| (name.into(), json!({ "anyOf": each_required(actions) }))).collect();
-    dependencies.insert(NODE_FIELD.into(), json!(["when"]));
+    dependencies.extend([NODE_FIELD, KIND_FIELD].map(|name| (name.into(), json!(["when"]))));
     dependencies.insert("drift".into(), json!(["rate"]));
     let keys = ids.into_iter().flat_map(spellings).chain(["rewire"]);
     definitions.insert(

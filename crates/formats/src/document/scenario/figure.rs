@@ -141,7 +141,7 @@ pub fn caption_text_to_json(caption: &Caption) -> Member {
 }
 
 pub fn caption_to_json(caption: &Caption, scenario: &Scenario) -> Vec<Member> {
-    [trigger_to_json(caption.trigger, &scenario.labels), vec![caption_text_to_json(caption)]].concat()
+    [trigger_to_json(caption.trigger, scenario), vec![caption_text_to_json(caption)]].concat()
 }
 
 /// The value of the `figure` field without its choices. It is null if the scenario isn't a figure.

@@ -57,7 +57,7 @@ fn parse_nth_message(
 }
 
 /// Parses a message type into its index in `kinds`. Accepts the id, a unique prefix of it, or the protocol's own name.
-fn parse_message_kind(input: &Located<'_>, kinds: &'static [MessageKind], errors: &mut ErrorList) -> Option<u8> {
+pub fn parse_message_kind(input: &Located<'_>, kinds: &'static [MessageKind], errors: &mut ErrorList) -> Option<u8> {
     let written = expect_str(input, errors)?;
     let name = normalize_name(written);
     let protocol_kinds = kinds.iter().enumerate().map(|(index, kind)| (kind.id, index as u8));

@@ -1,6 +1,7 @@
 //! Parses and writes the trigger of a script entry or a caption.
 
 use super::action_parser::ActionContext;
+use super::message_selector::parse_message_kind;
 use super::script::{ConditionError, condition_names, condition_to_string, parse_condition};
 use super::targets::{expect_processes, process_to_json};
 use crate::document::did_you_mean::{closest_name, format_unknown_name, synonyms};
@@ -8,8 +9,8 @@ use crate::document::setting_values::{expect_duration, expect_range, range_to_js
 use crate::document::{ErrorList, Located, duration_to_string, expect_list, expect_str};
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::scenarios::{Condition, Scenario, Trigger, normalize_name};
+use conclave_engine::sim::NodeSet;
 use conclave_engine::sim::facts::TransitionKind;
-use conclave_engine::sim::{ClusterLabels, NodeSet};
 use conclave_text::t;
 use std::cell::LazyCell;
 
@@ -17,10 +18,19 @@ pub const TRIGGERS: [&str; 4] = ["at", "after", WAIT_FIELD, "when"];
 pub const WAIT_FIELD: &str = "wait";
 /// Limits a transition to some nodes.
 pub const NODE_FIELD: &str = "node";
+/// The message that `received` waits for.
+pub const KIND_FIELD: &str = "kind";
 
 /// The fields that say when `entry` happens.
 pub fn trigger_fields(entry: &Located<'_>) -> Vec<&'static str> {
-    TRIGGERS.into_iter().chain(entry.child("when").map(|_| NODE_FIELD)).collect()
+    let mut fields = TRIGGERS.to_vec();
+    if let Some(input) = entry.child("when") {
+        fields.push(NODE_FIELD);
+        if let Some(TransitionKind::Received(_)) = input.json.as_str().ok().and_then(find_transition) {
+            fields.push(KIND_FIELD);
+        }
+    }
+    fields
 }
 
 /// A `wait` is parsed as an `after`. `resolve_waits` then times the actions that have one.
@@ -42,18 +52,27 @@ pub fn parse_trigger(entry: &Located<'_>, context: ActionContext, errors: &mut E
         "at" => expect_range(&value, errors).map(|(low, high)| Trigger::At(low, high)),
         "after" => expect_range(&value, errors).map(|(low, high)| Trigger::After(low, high)),
         WAIT_FIELD => expect_duration(&value, errors).map(|delay| Trigger::After(delay, delay)),
-        _ => parse_when(&value, entry.child(NODE_FIELD), context, errors).map(Trigger::When),
+        _ => parse_when(&value, entry, context, errors).map(Trigger::When),
     }
 }
 
 fn parse_when(
     input: &Located<'_>,
-    nodes: Option<Located<'_>>,
+    entry: &Located<'_>,
     context: ActionContext,
     errors: &mut ErrorList,
 ) -> Option<Condition> {
     let text = expect_str(input, errors)?;
-    if let Some(kind) = find_transition(text) {
+    let nodes = entry.child(NODE_FIELD);
+    if let Some(mut kind) = find_transition(text) {
+        if let TransitionKind::Received(message) = &mut kind {
+            let kinds = context.algorithm.message_kinds();
+            let Some(name) = entry.child(KIND_FIELD) else {
+                let kinds: Vec<&str> = kinds.iter().map(|kind| kind.id).collect();
+                return errors.report(input, t!("error-trigger-needs-kind", kinds = kinds.join(", ")));
+            };
+            *message = parse_message_kind(&name, kinds, errors)?;
+        }
         let nodes = nodes.map_or(Some(NodeSet::default()), |nodes| parse_nodes(&nodes, context, errors))?;
         return Some(Condition::Transition(kind, nodes));
     }
@@ -119,15 +138,15 @@ pub fn check_transitions(document: &Located<'_>, scenario: &Scenario, errors: &m
 fn inapplicable_message(kind: TransitionKind) -> String {
     let trigger = kind.name();
     match kind {
-        TransitionKind::Detected | TransitionKind::StepsDown => t!("error-trigger-needs-leader", trigger),
         TransitionKind::VoteWon => t!("error-trigger-needs-votes", trigger),
         TransitionKind::CaughtUp => t!("error-trigger-needs-replicas", trigger),
         TransitionKind::IsrChanged => t!("error-trigger-needs-isr", trigger),
         TransitionKind::Committed => t!("error-trigger-needs-log", trigger),
+        _ => t!("error-trigger-needs-leader", trigger),
     }
 }
 
-pub fn trigger_to_json(trigger: Trigger, labels: &ClusterLabels) -> Vec<Member> {
+pub fn trigger_to_json(trigger: Trigger, scenario: &Scenario) -> Vec<Member> {
     let duration_or_range =
         |low, high| -> Json { if low == high { duration_to_string(low).into() } else { range_to_json((low, high)) } };
     let mut members = vec![match trigger {
@@ -135,10 +154,16 @@ pub fn trigger_to_json(trigger: Trigger, labels: &ClusterLabels) -> Vec<Member> 
         Trigger::After(low, high) => Member::new("after", duration_or_range(low, high)),
         Trigger::When(condition) => Member::new("when", condition_to_string(condition)),
     }];
+    if let Some(TransitionKind::Received(message)) = trigger.transition() {
+        members.extend(scenario.algorithm.message_kind(message).map(|kind| Member::new(KIND_FIELD, kind.id)));
+    }
     if let Trigger::When(Condition::Transition(_, nodes)) = trigger
         && !nodes.is_empty()
     {
-        members.push(Member::new(NODE_FIELD, Json::list(nodes.nodes().map(|node| process_to_json(node, labels)))));
+        members.push(Member::new(
+            NODE_FIELD,
+            Json::list(nodes.nodes().map(|node| process_to_json(node, &scenario.labels))),
+        ));
     }
     members
 }

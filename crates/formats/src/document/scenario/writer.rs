@@ -155,7 +155,7 @@ fn script_to_json(scenario: &Scenario) -> Json {
             (ScriptLine::Caption(caption), _) => entries.push(caption_to_json(caption, scenario)),
             (ScriptLine::Action(entry), _) => {
                 let action = action_to_json(&entry.action, scenario.algorithm, &scenario.labels);
-                entries.push([trigger_to_json(entry.trigger, &scenario.labels), action].concat());
+                entries.push([trigger_to_json(entry.trigger, scenario), action].concat());
             }
         }
         follows_action = matches!(line, ScriptLine::Action(_));

@@ -25,7 +25,7 @@ pub(super) fn problem(text: &str, values: &CaptionValues, at: Micros) -> Option<
     let Some(missing) = used.iter().find(is_missing) else { return misspelling(text) };
     let cause = match missing {
         Placeholder::OldLeader => t!("error-cause-no-old-leader", other = Placeholder::Leader.text()),
-        Placeholder::Node if values.node.is_some() => t!("error-cause-service-detects").into(),
+        Placeholder::Node if values.node.is_some() => t!("error-cause-not-a-node").into(),
         Placeholder::Node => t!("error-cause-no-node", triggers = transition_list()),
         Placeholder::Term if values.leader.is_some() && !values.has_terms() => t!("error-cause-no-terms").into(),
         _ => t!("error-cause-nobody-leads").into(),
