@@ -12,7 +12,8 @@ const ARGS = ["--dist", DIST, "--skip-version-check"];
 
 function runJourneys(env) {
   const options = { stdio: "inherit", env: { ...process.env, ...env } };
-  if (spawnSync("playwright", ["test", "--project=app", "journeys"], options).status !== 0) process.exitCode = 1;
+  if (spawnSync("playwright", ["test", "--config=tests", "--project=app", "journeys"], options).status !== 0)
+    process.exitCode = 1;
 }
 
 process.chdir(ROOT);

@@ -6,7 +6,7 @@ const MARKER: &str = "ignore-warning";
 
 /// Removes the warnings about `text` that its author has dismissed.
 pub fn remove_dismissed(warnings: &mut Vec<DocumentError>, text: &str) {
-    for (line, number) in text.lines().zip(1..) {
+    for (line, number) in text.replace("\r\n", "\n").split(['\n', '\r']).zip(1..) {
         let Some(code) = text_before_marker(line) else { continue };
         let last = number + u32::from(code.trim().is_empty());
         // A code block's options are on line 0, which can't have a comment.

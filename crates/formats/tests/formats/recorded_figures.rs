@@ -137,6 +137,7 @@ fn a_warning_can_be_dismissed_on_its_line() {
     };
     assert_eq!(count("  - { at: 1s, heal: true }"), 2);
     assert_eq!(count("  - { at: 1s, heal: true } # ignore-warning: on purpose"), 1);
+    assert_eq!(count("\r  - { at: 1s, heal: true } # ignore-warning"), 1);
     assert_eq!(count("  # ignore-warning\r\n  - { at: 1s, heal: true }"), 1);
     assert_eq!(count("  - { at: 1s, heal: true, caption: \"See # ignore-warning\" }"), 2);
 }

@@ -145,6 +145,15 @@ fn a_follower_s_own_timeout_needs_its_name() {
 }
 
 #[test]
+fn a_wait_that_never_ends_names_its_cause() {
+    let rejoin = [START, "wait: 15s, isolate: 3", "when: elected, caption: New", "wait: 5s, heal: true"];
+    let script = [&rejoin[..], &["when: caught up, caption: Back"]].concat();
+    assert_warns(&figure(PATRONI, &script), &["N3 has diverged"]);
+    let script = ["at: 1s, crash: 3", "wait: 1s, restart: 3", "when: elected, caption: Back"];
+    assert_warns(&figure("bully", &script), &["N3 leads as soon as it starts"]);
+}
+
+#[test]
 fn single_decree_paxos_wins_promises_and_commits() {
     let script = ["at: 0s, request: A, to: 2", "when: vote won, caption: '{node}'", "when: committed, caption: Done"];
     let (_, cues) = story(SINGLE_DECREE, &script);

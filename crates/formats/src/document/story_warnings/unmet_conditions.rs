@@ -120,6 +120,13 @@ impl Checker<'_> {
         let earlier_leaders = || sim.facts().tenures().iter().map(|it| it.process).filter(|&it| it != latest.process);
         let has_status = |status| move |node: &ProcessId| sim.node(*node).status() == status;
         match condition {
+            Condition::Elected
+                if Some(latest.from) == since
+                    && sim.node(latest.process).status_since() == latest.from
+                    && has_status(Status::Up)(&latest.process) =>
+            {
+                Some(t!("error-cause-elected-at-once", node = name(latest.process)))
+            }
             Condition::Elected if latest.until.is_none() && has_status(Status::Up)(&latest.process) => {
                 let cause =
                     t!("error-cause-still-leader", node = name(latest.process), time = format_time(latest.from));
@@ -127,6 +134,10 @@ impl Checker<'_> {
             }
             Condition::Elected => {
                 Some(self.with_service_note(t!("error-cause-no-new-leader", time = format_time(since?)), &self.trace))
+            }
+            Condition::Transition(TransitionKind::CaughtUp, _) => {
+                let diverged = sim.replication()?.databases.into_iter().find(|database| database.is_diverged)?;
+                Some(t!("error-cause-diverged", node = name(diverged.node)))
             }
             Condition::WriteRejected if stats.rejected > 0 => self.too_early(&[WriteOutcome::Rejected], since?),
             Condition::StoreCorrupted if stats.corrupted > 0 => {
