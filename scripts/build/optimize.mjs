@@ -19,6 +19,8 @@ binaryen.setShrinkLevel(2);
 binaryen.setLowMemoryUnused(true);
 // Large functions compress better if they are not inlined.
 binaryen.setOneCallerInlineMaxSize(30);
+// These passes remove repetition that gzip encodes in fewer bytes.
+for (const pass of ["memory-packing", "merge-similar-functions", "local-cse"]) binaryen.addPassToSkip(pass);
 
 /**
  * @param {Uint8Array} bytes

@@ -73,8 +73,9 @@ function mergePieces(pieces) {
   const output = join(WORK, "merged.wasm");
   for (const file of new Set(pieces.map(fileOf))) {
     const contents = pieces.filter((piece) => fileOf(piece) === file);
-    runTool("merge", output, ...contents.map(({ path }) => path));
     const isOptimized = contents.some(({ users }) => users.some((user) => OPTIMIZED_PACKS.includes(chunk(user).pack)));
+    // The optimizer sorts the functions by name, and then drops the names.
+    runTool("merge", ...(isOptimized ? ["--names"] : []), output, ...contents.map(({ path }) => path));
     files[`-${file}.wasm`] = isOptimized ? optimize(readFileSync(output)) : readFileSync(output);
   }
   return files;

@@ -3,7 +3,7 @@
 //! ```text
 //! conclave-module bind MODULE FOLDER NAME   writes NAME.js and NAME_bg.wasm with wasm-bindgen
 //! conclave-module split MODULE FOLDER       writes main.wasm (not yet bound), the chunks' pieces and chunks.json
-//! conclave-module merge OUTPUT PIECE...     merges pieces into one module
+//! conclave-module merge OUTPUT PIECE...     merges pieces into one module; `merge --names` keeps function names
 //! conclave-module meter MODULE OUTPUT       adds a fuel counter to QuickJS
 //! ```
 #![expect(clippy::disallowed_methods, reason = "a tool reads its arguments and files")]
@@ -16,6 +16,7 @@ mod split;
 
 use anyhow::{Result, bail};
 use std::path::Path;
+use walrus::{ConstExpr, Element, ElementItems, Module};
 use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> Result<()> {
@@ -26,7 +27,9 @@ fn main() -> Result<()> {
         #[cfg(feature = "split")]
         ["split", module, folder] => split::split(Path::new(module), Path::new(folder)),
         #[cfg(feature = "split")]
-        ["merge", output, ref pieces @ ..] => merge::merge(Path::new(output), pieces),
+        ["merge", "--names", output, ref pieces @ ..] => merge::merge(Path::new(output), pieces, true),
+        #[cfg(feature = "split")]
+        ["merge", output, ref pieces @ ..] => merge::merge(Path::new(output), pieces, false),
         ["meter", module, output] => meter::meter(Path::new(module), Path::new(output)),
         _ => bail!("Usage: conclave-module bind|split|merge|meter ARGUMENT..."),
     }
@@ -35,12 +38,29 @@ fn main() -> Result<()> {
 fn bind(module: &Path, folder: &Path, name: &str) -> Result<()> {
     // Chunks use the linker's exports to share the main module's memory and function table. Demangling the names
     // of a development build would take seconds.
-    Bindgen::new()
+    let mut output = Bindgen::new()
         .input_path(module)
         .out_name(name)
         .web(true)?
         .typescript(false)
         .demangle(false)
         .keep_lld_exports(true)
-        .generate(folder)
+        .generate_output()?;
+    remove_placeholders(output.wasm_mut());
+    output.emit(folder)
+}
+
+/// The splitter fills each piece's table slots with nulls, so that wasm-bindgen leaves them alone. Slots are null by default.
+fn remove_placeholders(module: &mut Module) {
+    let is_placeholder = |segment: &&Element| match &segment.items {
+        ElementItems::Expressions(_, items) => items.iter().all(|item| matches!(item, ConstExpr::RefNull(_))),
+        ElementItems::Functions(_) => false,
+    };
+    let placeholders: Vec<_> = module.elements.iter().filter(is_placeholder).map(Element::id).collect();
+    for id in placeholders {
+        module.elements.delete(id);
+        for table in module.tables.iter_mut() {
+            table.elem_segments.remove(&id);
+        }
+    }
 }

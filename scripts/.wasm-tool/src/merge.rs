@@ -8,10 +8,12 @@ use std::convert::Infallible;
 use std::fs;
 use std::path::Path;
 use wasm_encoder::reencode::{Error, Reencode};
-use wasm_encoder::{CodeSection, DataSection, ElementSection, FunctionSection, ImportSection, Module, TypeSection};
-use wasmparser::{DataKind, Parser, Payload, TypeRef};
+use wasm_encoder::{
+    CodeSection, DataSection, ElementSection, FunctionSection, ImportSection, Module, NameMap, NameSection, TypeSection,
+};
+use wasmparser::{DataKind, KnownCustom, Name, NameSectionReader, Parser, Payload, TypeRef};
 
-pub fn merge(output: &Path, pieces: &[&str]) -> Result<()> {
+pub fn merge(output: &Path, pieces: &[&str], keeps_names: bool) -> Result<()> {
     let mut merged = Merged::default();
     for piece in pieces {
         merged.append(&fs::read(piece)?)?;
@@ -19,6 +21,11 @@ pub fn merge(output: &Path, pieces: &[&str]) -> Result<()> {
     let mut module = Module::new();
     module.section(&merged.types).section(&merged.imports).section(&merged.functions);
     module.section(&merged.elements).section(&merged.code).section(&merged.data);
+    if keeps_names {
+        let mut names = NameSection::new();
+        names.functions(&merged.function_names);
+        module.section(&names);
+    }
     Ok(fs::write(output, module.finish())?)
 }
 
@@ -30,6 +37,7 @@ struct Merged {
     elements: ElementSection,
     code: CodeSection,
     data: DataSection,
+    function_names: NameMap,
     import_names: Vec<String>,
     /// The names of the imported globals, by index.
     globals: Vec<String>,
@@ -81,6 +89,9 @@ impl Merged {
                         }
                     }
                 }
+                Payload::CustomSection(section) if let KnownCustom::Name(names) = section.as_known() => {
+                    self.add_names(names, &renumbering)?;
+                }
                 Payload::ExportSection(exports) if exports.count() == 0 => {}
                 Payload::Version { .. }
                 | Payload::CodeSectionStart { .. }
@@ -88,6 +99,20 @@ impl Merged {
                 | Payload::CustomSection(_)
                 | Payload::End(_) => {}
                 other => bail!("unexpected section in a piece: {other:?}"),
+            }
+        }
+        Ok(())
+    }
+
+    fn add_names(&mut self, names: NameSectionReader<'_>, renumbering: &Renumbering) -> Result<()> {
+        for subsection in names {
+            let Name::Function(functions) = subsection? else { continue };
+            for function in functions {
+                let function = function?;
+                // A shim for a call to another piece is named after its target. Unnamed, the shims sort together.
+                if !function.name.ends_with(" indirect_call_shim") {
+                    self.function_names.append(renumbering.first_function + function.index, function.name);
+                }
             }
         }
         Ok(())
