@@ -5,12 +5,14 @@
 //! conclave-module split MODULE FOLDER       writes main.wasm (not yet bound), the chunks' pieces and chunks.json
 //! conclave-module merge OUTPUT PIECE...     merges pieces into one module; `merge --names` keeps function names
 //! conclave-module meter MODULE OUTPUT       adds a fuel counter to QuickJS
+//! conclave-module sizes MODULE              lists the largest functions by crate
 //! ```
 #![expect(clippy::disallowed_methods, reason = "a tool reads its arguments and files")]
 
 #[cfg(feature = "split")]
 mod merge;
 mod meter;
+mod sizes;
 #[cfg(feature = "split")]
 mod split;
 
@@ -31,7 +33,8 @@ fn main() -> Result<()> {
         #[cfg(feature = "split")]
         ["merge", output, ref pieces @ ..] => merge::merge(Path::new(output), pieces, false),
         ["meter", module, output] => meter::meter(Path::new(module), Path::new(output)),
-        _ => bail!("Usage: conclave-module bind|split|merge|meter ARGUMENT..."),
+        ["sizes", module] => sizes::print_sizes(Path::new(module)),
+        _ => bail!("Usage: conclave-module bind|split|merge|meter|sizes ARGUMENT..."),
     }
 }
 
