@@ -11,11 +11,10 @@ import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 import { openEngine } from "../npm/engine.mjs";
-import { chromiumOptions } from "./chromium.mjs";
+import { SLOW_4G, chromiumOptions } from "./chromium.mjs";
 
 const PEERS = ["mermaid@13.0.0", "asciinema-player@3.19.0"];
 const FIGURES = ["failover", "heartbeat", "split-brain", "lease-expiry", "fenced-write"];
-const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 7.5e5 / 8 };
 const LOADS = 3;
 /** @type {Record<string, string>} */
 const TYPES = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".mjs": "text/javascript" };

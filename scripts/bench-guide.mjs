@@ -1,12 +1,10 @@
 // Measures the guide's first contentful paint on emulated slow 4G, with gzip and an empty cache: node scripts/bench-guide.mjs
 import { join } from "node:path";
 import { chromium } from "playwright-core";
-import { chromiumOptions } from "./chromium.mjs";
+import { SLOW_4G, chromiumOptions } from "./chromium.mjs";
 import { serve } from "./static_server.mjs";
 
 const ROUNDS = 7;
-/** 1.6 Mbit/s down and 750 kbit/s up, in bytes per second. */
-const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
 
 const site = await serve(process.env.DIST ?? join(import.meta.dirname, "../dist"));
 const browser = await chromium.launch(chromiumOptions());

@@ -19,3 +19,6 @@ export function chromiumOptions() {
     ],
   };
 }
+
+/** For `Network.emulateNetworkConditions`: 1.6 Mbit/s down and 750 kbit/s up, in bytes per second. */
+export const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
