@@ -73,8 +73,23 @@ struct SearchState {
     value: u64,
     /// When the last write was linearized. An unread write that was in progress then can be ordered just before it.
     last_write_at: EventId,
-    /// Operations that are linearized but have not completed yet.
-    linearized: BTreeSet<usize>,
+    /// Operations that are linearized but have not completed yet, in ascending order.
+    linearized: Vec<usize>,
+}
+
+impl SearchState {
+    fn insert(&mut self, operation: usize) {
+        if let Err(position) = self.linearized.binary_search(&operation) {
+            self.linearized.insert(position, operation);
+        }
+    }
+
+    /// Returns whether the operation was linearized.
+    fn remove(&mut self, operation: usize) -> bool {
+        let Ok(position) = self.linearized.binary_search(&operation) else { return false };
+        self.linearized.remove(position);
+        true
+    }
 }
 
 impl KeyHistory {
@@ -120,17 +135,17 @@ impl KeyHistory {
         sort_by_key(&mut events, |&item| item);
         // Collecting into a set would add a sorting routine to every visit to the web app.
         let mut states = BTreeSet::new();
-        states.insert(SearchState { value: 0, last_write_at: 0, linearized: BTreeSet::new() });
-        let mut in_progress = BTreeSet::new();
+        states.insert(SearchState { value: 0, last_write_at: 0, linearized: Vec::new() });
+        let mut in_progress = Vec::new();
         let mut stale_reads = Vec::new();
         for (now, is_completion, index) in events {
             let op = &self.ops[index];
             if !is_completion {
-                in_progress.insert(index);
+                in_progress.push(index);
                 if op.is_read {
                     let linearize_read = |mut state: SearchState| {
                         if state.value == op.value {
-                            state.linearized.insert(index);
+                            state.insert(index);
                         }
                         state
                     };
@@ -140,7 +155,7 @@ impl KeyHistory {
                 continue;
             }
             let next_states = self.linearize(index, &states, &in_progress, now)?;
-            in_progress.remove(&index);
+            in_progress.retain(|&other| other != index);
             if next_states.is_empty() {
                 // Only a read can fail to linearize. Report it and continue without it.
                 stale_reads.push(StaleRead { read: op.id, witness: self.witness(op) });
@@ -157,7 +172,7 @@ impl KeyHistory {
         &self,
         index: usize,
         states: &BTreeSet<SearchState>,
-        in_progress: &BTreeSet<usize>,
+        in_progress: &[usize],
         now: EventId,
     ) -> Option<BTreeSet<SearchState>> {
         let op = &self.ops[index];
@@ -173,7 +188,7 @@ impl KeyHistory {
             if visited.len() > MAX_STATES {
                 return None;
             }
-            if state.linearized.remove(&index) {
+            if state.remove(index) {
                 next_states.insert(state);
                 continue;
             }
@@ -188,7 +203,9 @@ impl KeyHistory {
                 let value = self.ops[write].value;
                 let reads_value = |&&other: &&usize| self.ops[other].is_read && self.ops[other].value == value;
                 let mut successor = SearchState { value, last_write_at: now, linearized: state.linearized.clone() };
-                successor.linearized.extend(in_progress.iter().filter(reads_value).copied().chain([write]));
+                for &operation in in_progress.iter().filter(reads_value).chain([&write]) {
+                    successor.insert(operation);
+                }
                 if visited.insert(successor.clone()) {
                     stack.push(successor);
                 }
