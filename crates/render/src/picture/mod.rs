@@ -105,12 +105,16 @@ impl Picture {
 
     /// Like `new`, but reuses the layout of the `previous` picture if it still applies.
     pub fn after(previous: Option<&Picture>, state: StageState, options: &StageOptions) -> Picture {
+        Picture::with_layout(previous.map(|previous| &previous.layout), state, options)
+    }
+
+    fn with_layout(previous: Option<&StageLayout>, state: StageState, options: &StageOptions) -> Picture {
         let options = options.clone();
         let mut arrangement = arrange(&state, &options);
         options.boxes.reserve_board(&state, &options, &mut arrangement);
         let system = system::renderers().filter(|_| state.system.is_some());
         let fixed = system.and_then(|system| (system.lay_out)(&state, &options, &arrangement));
-        let layout = fixed.unwrap_or_else(|| match previous.map(|previous| &previous.layout) {
+        let layout = fixed.unwrap_or_else(|| match previous {
             Some(layout) if layout.arrangement == arrangement && !layout.is_fixed() => layout.clone(),
             _ => StageLayout::new(arrangement),
         });
@@ -145,8 +149,8 @@ impl Picture {
     }
 
     /// The same state with another size, selection or set of layers.
-    pub fn with_options(&self, options: &StageOptions) -> Picture {
-        Picture::after(Some(self), self.state.clone(), options)
+    pub fn with_options(self, options: &StageOptions) -> Picture {
+        Picture::with_layout(Some(&self.layout), self.state, options)
     }
 
     /// Brings the picture up to date. Returns whether any part changed, apart from the timers and the countdown. Most
