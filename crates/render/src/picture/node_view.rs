@@ -6,7 +6,7 @@ use super::mark::Mark;
 use super::node_label::label_marks;
 use super::notes::{Note, is_late_writer, is_powerless, is_stale, notes, shown_tally};
 use super::state::ServiceKind;
-use super::text::{Font, MIN_FONT_PX, capitalize};
+use super::text::{Font, MIN_FONT_PX};
 use super::timing::add_timeout_note;
 use crate::anchor::Anchor;
 use crate::model::{
@@ -16,7 +16,7 @@ use crate::model::{
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{DisplayValue, ProcessId, Status, SubtitleKind, TimerProgress};
-use conclave_text::t;
+use conclave_text::{sentence_case, t};
 
 const ORIGIN: Point = Point::new(0.0, 0.0);
 
@@ -142,7 +142,7 @@ fn role_words(context: Context, node: &NodeModel, look: Look) -> Vec<String> {
         _ if !context.shows(StageLayer::Roles) || !node.process.is_some_and(ProcessId::is_node) => return Vec::new(),
         _ if is_unknown => return vec!["?".to_owned()],
         _ if let Some(word) = node.process.and_then(|it| context.state.find(it)?.1.role_word) => {
-            return vec![capitalize(word)];
+            return vec![sentence_case(word)];
         }
         _ if is_replaced == Some(true) => {
             return vec![t!("stage-role-old-leader").to_owned(), t!("stage-role-old-leader-short").to_owned()];
@@ -159,7 +159,7 @@ fn role_words(context: Context, node: &NodeModel, look: Look) -> Vec<String> {
         Role::Candidate => protocol_word("candidate"),
         Role::Leader => protocol_word("leader"),
     };
-    own_word.into_iter().chain([role_label(node)]).map(capitalize).collect()
+    own_word.into_iter().chain([role_label(node)]).map(sentence_case).collect()
 }
 
 /// Versions of the line below the role, longest first. A bare ballot or zxid is recognizable, but a bare name is not.

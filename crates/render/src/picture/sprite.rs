@@ -4,7 +4,6 @@ use super::glyphs::{Glyph, tag_name};
 use super::links::{BREAK_PX, LANE_PX, break_fraction, open_route};
 use super::mark::{Mark, chevron_path, render_marks};
 use super::route::Route;
-use super::text::capitalize;
 use super::{LinkView, Picture, Place};
 use crate::model::motion::{Delivery, VisibleMessage};
 use crate::model::{Point, fmt_num, format_term, kind_id, loss_label, stage_label, stage_message, term_class};
@@ -12,7 +11,7 @@ use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
 use conclave_engine::sim::network::message::{Purpose, Shape};
 use conclave_engine::sim::{LossReason, Micros, ProcessId};
-use conclave_text::t;
+use conclave_text::{sentence_case, t};
 
 /// How far from the edge of a node or box a glyph starts and ends.
 const END_MARGIN_PX: f64 = 13.0;
@@ -225,7 +224,7 @@ impl Picture {
             .or_else(|| stage_message("tooltip", id))
             .map_or_else(|| stage_label("message", id), |name| name.text().to_owned());
         // Names such as getChildren keep the protocol's spelling.
-        if name.contains(char::is_uppercase) { name } else { capitalize(&name) }
+        if name.contains(char::is_uppercase) { name } else { sentence_case(&name) }
     }
 }
 

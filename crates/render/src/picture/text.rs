@@ -121,9 +121,3 @@ impl Label {
         Rect::new(self.anchor.left(self.at.x, width), self.at.y - 0.72 * size, width, 0.9 * size)
     }
 }
-
-/// Makes the first letter uppercase.
-pub(super) fn capitalize(text: &str) -> String {
-    let mut chars = text.chars();
-    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
-}
