@@ -5,7 +5,6 @@ use crate::ui::browser::loading::chunk_macro::chunk;
 use conclave_learn::content::parse_content;
 use conclave_learn::lesson::walkthrough::Walkthrough;
 use conclave_output::embed::run_site_job;
-use conclave_text::headline::reads;
 use js_sys::{Reflect, Uint8Array};
 use serde::Serialize;
 use std::error::Error;
@@ -15,7 +14,6 @@ chunk! { markdown:
     /// Runs `task.job`, which is JSON, on the bytes in `task.scenario`. Returns the outcome as JSON.
     /// Conclave's own static pages (`scripts/pages`) also pass `task.walkthrough`, to get its steps.
     pub fn render_scenario(task: JsValue) -> Result<JsValue, JsValue> {
-        reads::register();
         run_task(&task)
     }
 }

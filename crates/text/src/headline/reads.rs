@@ -1,10 +1,9 @@
-//! The headline's note on client reads. It needs the linearizability checker, so the web app's first load leaves it out.
+//! The headline's note on client reads.
 
 use crate::client_reads::{describe_stale_read, read_value};
 use crate::lookup::Words;
 use crate::t;
 use conclave_engine::sim::{EventKind, Fault, Micros, Response, SECOND, Simulation, check_linearizability};
-use std::sync::OnceLock;
 
 /// How long the result of a read stays in the headline.
 const RECENT_READ_WINDOW: Micros = SECOND;
@@ -12,16 +11,6 @@ const RECENT_READ_WINDOW: Micros = SECOND;
 /// Above this many requests, the headline skips the linearizability check, which it would repeat on every update. The
 /// timeline still runs the check, once.
 const MAX_CHECKED_REQUESTS: u32 = 200;
-
-type Describe = fn(&Words, &dyn Simulation) -> Option<String>;
-
-static REGISTERED: OnceLock<Describe> = OnceLock::new();
-
-/// With the `split` feature, this links the note's code into the calling chunk and enables it. Call it before a run
-/// can have client reads.
-pub fn register() {
-    REGISTERED.get_or_init(|| describe);
-}
 
 /// Whether the latest action is a read whose result is still news.
 pub(super) fn has_fresh_read(sim: &dyn Simulation) -> bool {
@@ -39,12 +28,6 @@ fn has_checked_reads(sim: &dyn Simulation) -> bool {
 
 /// Describes the first stale read, or else the result of a recent read.
 pub(super) fn read_note(words: &Words, sim: &dyn Simulation) -> Option<String> {
-    #[cfg(not(feature = "split"))]
-    register();
-    REGISTERED.get()?(words, sim)
-}
-
-fn describe(words: &Words, sim: &dyn Simulation) -> Option<String> {
     let clients = Some(sim.clients()).filter(|_| has_checked_reads(sim))?;
     if let Some(stale) = check_linearizability(clients).stale_reads.first() {
         return Some(describe_stale_read(clients, stale));
