@@ -33,12 +33,26 @@ diagnosis-silence =
 diagnosis-lock-vacant-by = { $at }: Der Leader-Lock, den { $who } gehalten hatte, war spätestens jetzt frei.
 diagnosis-lock-moved-by = { $at }: { $who } hielt den Leader-Lock nicht mehr.
 diagnosis-election = { $who } wurde um { $at } zum { $role } gewählt. Wahrscheinliche Ursache: { $cause }.
-diagnosis-no-leader = Soweit diese Logs zeigen, konnte ab { $at } kein { $role } gewählt werden.
+diagnosis-no-leader = Soweit diese Logs zeigen, konnte { $period } kein { $role } gewählt werden.
+diagnosis-no-leader-seen =
+    Soweit diese Logs zeigen, { $count ->
+        [one] war
+       *[other] waren
+    } { $names } { $period } ohne { $role }.
 diagnosis-no-leader-at-end = Ein Versuch, einen { $role } zu wählen, war bis { $at } ohne Erfolg, und die Logs enden weniger als eine Sekunde später.
-diagnosis-no-leader-until = Soweit diese Logs zeigen, konnte von { $at } bis { $until } kein { $role } gewählt werden.
-diagnosis-minority-view = Falls nur { $who } betroffen war, hatten die anderen Mitglieder womöglich weiterhin einen { $role }.
-diagnosis-no-failover = Soweit diese Logs zeigen, gelang ab { $at } kein Failover.
-diagnosis-no-failover-until = Soweit diese Logs zeigen, gelang von { $at } bis { $until } kein Failover.
+diagnosis-minority-view =
+    Falls nur { $names } betroffen { $count ->
+        [one] war
+       *[other] waren
+    }, hatten die anderen Mitglieder womöglich weiterhin einen { $role }.
+diagnosis-no-failover = Soweit diese Logs zeigen, gelang { $period } kein Failover.
+diagnosis-no-failover-seen =
+    Soweit diese Logs zeigen, { $count ->
+        [one] sah der Sentinel
+       *[other] sahen die Sentinels
+    } { $names } { $period } keinen erfolgreichen Failover.
+diagnosis-period = von { $at } bis { $until }
+diagnosis-period-open = ab { $at }
 diagnosis-store-failed = { $who } konnte die Lease um { $at } nicht lesen oder aktualisieren.
 diagnosis-lease = Lease { $lease }: { $text }
 diagnosis-contact-lost = { $witness } verlor um { $at } den Kontakt zum { $role } { $who }.
@@ -95,6 +109,7 @@ diagnosis-cause-disruptive-member = Ein zurückkehrendes Mitglied verdrängte de
 diagnosis-cause-higher-term = Ein anderes Mitglied startete eine Wahl
 diagnosis-cause-isolated-follower = ein Follower, der den Kontakt zu einem funktionierenden Leader verlor
 diagnosis-cause-no-eligible-replica = Kein Replikat kam als Nachfolger infrage
+diagnosis-cause-ineligible-replica = ein Replikat, das nicht befördert werden durfte
 diagnosis-cause-promotion-timeout = ein Timeout beim Hochstufen eines Replikats
 diagnosis-cause-epoch-mismatch = abweichende Epochen
 diagnosis-cause-not-a-voter = ein Mitglied ohne Stimmrecht
@@ -152,6 +167,7 @@ diagnosis-members-down =
         [one] war
        *[other] waren
     } nicht verfügbar.
+diagnosis-members-down-partial = { $who } hörte nichts von { $names } und von mindestens einem weiteren Mitglied, das die Logs nicht nennen.
 diagnosis-votes-unanswered = Eine frühere Wahl lief ab, weil { $who } keine Antwort von { $names } erhielt.
 diagnosis-sentinel-not-elected = { $who } brach einen Failover wegen zu weniger Stimmen ab. Nötig sind sowohl das konfigurierte Quorum als auch eine Mehrheit aller bekannten Sentinels, einschließlich ausgefallener oder ersetzter.
 diagnosis-sentinel-vote-count = Die Wahl ging trotz { $count } Stimmen verloren. Prüfe daher mit SENTINEL SENTINELS, ob veraltete Sentinels eingetragen sind.
@@ -182,9 +198,19 @@ diagnosis-higher-term =
        *[false] { $peer } hatte eine höhere Nummer ({ $term }), sodass { $who } zurücktreten musste.
     }
 diagnosis-rejected-for-leader = { $who } erhielt von { $names } keine Stimme, weil es noch einen Leader gab, und { $leader } arbeitete danach als Leader weiter.
-diagnosis-rejected-repeatedly = { $who } erhielt von { $names } in mehreren Runden keine Stimme, weil diese noch einen Leader hatten.
+diagnosis-rejected-repeatedly = { $who } erhielt von { $names } in mehreren Runden keine Stimme, weil es noch einen Leader gab.
 diagnosis-leader-no-contact = { $leader } meldete außerdem, { $who } nicht zu erreichen.
-diagnosis-ineligible = { $who } schloss eine Beförderung aus. Das geschieht, wenn ein Replikat zu weit zurückliegt, nicht verbunden oder vom Failover ausgeschlossen ist.
+diagnosis-ineligible-lag = Der Replikationsrückstand von { $names } überstieg maximum_lag_on_failover.
+diagnosis-ineligible-old-timeline = Die Timeline von { $names } lag hinter der des Clusters, was check_timeline nicht zulässt.
+diagnosis-ineligible-unknown-timeline = Patroni konnte die Timeline von { $names } nicht ermitteln, was check_timeline aber verlangt.
+diagnosis-ineligible-disconnected = Die Verbindung von { $names } zum Master war länger unterbrochen, als cluster-replica-validity-factor erlaubt.
+diagnosis-ineligible-all = Die Suche von { $names } ergab kein geeignetes Replikat. Sentinel übergeht Replikate, die ausgefallen oder zu lange getrennt sind oder die Priorität 0 haben.
+diagnosis-ineligible-tagged = Das Tag nofailover schließt { $names } vom Failover aus.
+diagnosis-ineligible-watchdog = Der vorgeschriebene Watchdog auf { $names } war unbrauchbar.
+diagnosis-ineligible-pre-promote = Das Skript pre_promote schlug auf { $names } fehl.
+diagnosis-ineligible-primary-alive = PostgreSQL lief auf { $names } noch als Primary.
+diagnosis-ineligible-peer-ahead = Die WAL-Position von { $names } war weiter.
+diagnosis-ineligible-peer-preferred = Bei gleicher WAL-Position war die failover_priority von { $names } höher.
 diagnosis-zxid-rollover = Der 32-Bit-Transaktionszähler lief über. ZooKeeper erzwang deshalb eine Wahl, um eine neue Epoche zu beginnen. Das ist so vorgesehen.
 diagnosis-still-running = { $who } war nicht abgestürzt, sondern sendete um { $at } noch Nachrichten als Leader. Damit bleiben ein hängender Prozess oder ein Netzwerkproblem.
 diagnosis-stale-message = { $who } war vermutlich nicht abgestürzt: Eine noch als Leader gesendete Nachricht traf um { $at } ein, als der nächste Term schon begonnen hatte.
@@ -290,8 +316,21 @@ diagnosis-notice-removed =
 diagnosis-notice-bind-failed = { $who } konnte { $when } seinen Wahl-Port oder Quorum-Port nicht öffnen. Der Port ist womöglich belegt, oder die konfigurierte Adresse gehört nicht zu diesem Host.
 diagnosis-notice-no-callback = { $who } erreichte { $names } wiederholt, erhielt aber keine Verbindung zurück. Bei einer Wahl in ZooKeeper muss der Server mit der höheren ID die Verbindung aufbauen.
 diagnosis-notice-not-healthiest = { $who } verzichtete { $when } auf den freien Leader-Lock, weil es nicht der am besten geeignete Knoten war. Womöglich liegt es zurück, ist kein synchrones Standby, oder ein anderes Mitglied ist weiter.
-diagnosis-notice-promotion-barred = { $who } meldete { $when }, nicht Primary werden zu können, weil das Tag nofailover gesetzt, der Watchdog unbrauchbar oder das Skript pre_promote fehlgeschlagen war.
-diagnosis-notice-follower-unreachable = Der Leader { $who } erreichte seinen Follower { $names } spätestens ab { $at } nicht ({ $error }). Conclave fand weder eine Erholung noch einen Leader-Wechsel. Ein Leader behält seine Rolle, solange er ein Quorum erreicht.
+diagnosis-notice-promotion-barred = { $who } meldete { $when }, nicht Primary werden zu können. { $reason }
+diagnosis-notice-diverged = { $who } konnte dem Primary { $when } nicht folgen, weil ihre Timelines auseinandergelaufen waren. Es braucht pg_rewind oder eine Neuinitialisierung und verliert dabei die eigenen Schreibvorgänge seit der Abzweigung.
+diagnosis-notice-promoted-diverged =
+    Die Beförderung von { $who } um { $at } verwarf alle Schreibvorgänge, die { $is_named ->
+        [true] { $names }
+       *[false] der vorherige Primary
+    } seit der Abzweigung der Timelines angenommen hatte. { $who } konnte die neuere Timeline nicht replizieren, und Conclave fand keinen Hinweis auf ein vorheriges pg_rewind.
+diagnosis-notice-follower-unreachable =
+    Der Leader { $who } erreichte { $count ->
+        [one] seinen
+       *[other] seine
+    } Follower { $names } spätestens ab { $at } nicht ({ $error }). Conclave fand { $is_recovered ->
+        [true] keinen Leader-Wechsel.
+       *[false] weder eine Erholung noch einen Leader-Wechsel. Ein Leader behält seine Rolle, solange er ein Quorum erreicht.
+    }
 diagnosis-notice-lock-lost = { $who } stellte fest, dass es den Leader-Lock nicht mehr hielt, und stufte sich herab.
 diagnosis-notice-database-failed = Patroni auf { $who } gab um { $at } den Leader-Lock auf, weil PostgreSQL abgestürzt war oder nicht rechtzeitig startete.
 diagnosis-notice-renewal-canceled = { $who } brach die eigene Lease-Verlängerung ab (context canceled), wie es ein Prozess beim Beenden tut.
@@ -445,6 +484,7 @@ diagnosis-check-addresses = Prüfe, ob alle Server dieselbe Adressliste haben, d
 diagnosis-check-store = Prüfe, wie schnell der Dienst antwortet, der die Lease oder Session verwaltet: { $names }.
 diagnosis-check-rate-limit = Prüfe, ob die CPU gedrosselt wird, und prüfe das Rate Limit des Clients: { $names }.
 diagnosis-check-eligibility = Prüfe den Replikationsrückstand und die Einstellungen, die Replikate vom Failover ausschließen: { $names }.
+diagnosis-check-rewind = Prüfe die Einstellungen, die ein abgezweigtes Mitglied zurücksetzen oder seine Beförderung verhindern: { $names }.
 diagnosis-check-diverged-writes = Prüfe, ob { $who } Schreibzugriffe enthält, die dem neuen Primary fehlen.
 
 ## What the names in a check mean. Each ID ends with the first of those names, with hyphens for punctuation and spaces.
@@ -495,6 +535,7 @@ diagnosis-hint-ttl = Der Lock läuft nach ttl Sekunden ab. Das muss mindestens l
 diagnosis-hint-GET-cluster = Die Antwort nennt Rolle, Zustand und Replikationsrückstand jedes Mitglieds.
 diagnosis-hint-maximum_lag_on_failover = Ein Replikat, das mehr als so viele Bytes zurückliegt, wird nicht automatisch Primary.
 diagnosis-hint-tags-nofailover = Ein Mitglied bleibt Replikat, wenn es dieses Tag hat oder wenn der Modus „required“ ist und sich sein Watchdog nicht aktivieren lässt.
+diagnosis-hint-use_pg_rewind = Beide sind standardmäßig aus. Kopiere das Datenverzeichnis eines Mitglieds vor pg_rewind, wenn du seine Schreibvorgänge brauchst.
 diagnosis-hint-patronictl-list = Der Tabellenkopf nennt die System-ID des Clusters. Vergleiche sie auf jedem Mitglied mit der Ausgabe von pg_controldata.
 diagnosis-hint-etcd3-username = Liegt der Lock in Kubernetes, prüfe stattdessen die Rolle des Service Accounts, den der Pod verwendet.
 diagnosis-hint-rest_client_request_duration_seconds = Die Metrik misst die Latenz der Anfragen des Clients an den API-Server.

@@ -33,12 +33,26 @@ diagnosis-silence =
 diagnosis-lock-vacant-by = { $at }: The leader lock that { $who } had held was vacant by this time.
 diagnosis-lock-moved-by = { $at }: { $who } no longer held the leader lock.
 diagnosis-election = { $who } was elected { $role } at { $at }. Likely cause: { $cause }.
-diagnosis-no-leader = As far as these logs show, no { $role } could be elected from { $at } onward.
+diagnosis-no-leader = As far as these logs show, no { $role } could be elected { $period }.
+diagnosis-no-leader-seen =
+    As far as these logs show, { $names } { $count ->
+        [one] was
+       *[other] were
+    } without a { $role } { $period }.
 diagnosis-no-leader-at-end = An attempt to elect a { $role } had not succeeded by { $at }, and the logs end less than a second later.
-diagnosis-no-leader-until = As far as these logs show, no { $role } could be elected from { $at } to { $until }.
-diagnosis-minority-view = If only { $who } was affected, the other members may still have had a { $role }.
-diagnosis-no-failover = As far as these logs show, no failover succeeded from { $at } onward.
-diagnosis-no-failover-until = As far as these logs show, no failover succeeded from { $at } to { $until }.
+diagnosis-minority-view =
+    If only { $names } { $count ->
+        [one] was
+       *[other] were
+    } affected, the other members may still have had a { $role }.
+diagnosis-no-failover = As far as these logs show, no failover succeeded { $period }.
+diagnosis-no-failover-seen =
+    As far as these logs show, the { $count ->
+        [one] sentinel
+       *[other] sentinels
+    } { $names } saw no successful failover { $period }.
+diagnosis-period = from { $at } to { $until }
+diagnosis-period-open = from { $at } onward
 diagnosis-store-failed = { $who } couldn't read or update the lease at { $at }.
 diagnosis-lease = Lease { $lease }: { $text }
 diagnosis-contact-lost = { $witness } lost contact with the { $role } { $who } at { $at }.
@@ -95,6 +109,7 @@ diagnosis-cause-disruptive-member = a rejoining member disrupted the leader
 diagnosis-cause-higher-term = another member started an election
 diagnosis-cause-isolated-follower = a follower that lost contact with a working leader
 diagnosis-cause-no-eligible-replica = no replica was eligible for promotion
+diagnosis-cause-ineligible-replica = a replica that wasn't eligible for promotion
 diagnosis-cause-promotion-timeout = the promotion of a replica timed out
 diagnosis-cause-epoch-mismatch = an epoch mismatch
 diagnosis-cause-not-a-voter = a member that isn't a voter
@@ -152,6 +167,7 @@ diagnosis-members-down =
         [one] was
        *[other] were
     } unavailable.
+diagnosis-members-down-partial = { $who } didn't hear from { $names } and at least one other member, which the logs don't identify.
 diagnosis-votes-unanswered = An earlier election timed out because { $who } got no answer from { $names }.
 diagnosis-sentinel-not-elected = { $who } aborted a failover because it got too few votes. It needs both the configured quorum and a majority of all the sentinels that it knows, including any that are down or have been replaced.
 diagnosis-sentinel-vote-count = It lost despite { $count } votes, so check for stale sentinels with SENTINEL SENTINELS.
@@ -182,9 +198,19 @@ diagnosis-higher-term =
        *[false] { $peer } had a higher { $term }, which forced { $who } to step down.
     }
 diagnosis-rejected-for-leader = { $names } refused to vote for { $who } because there was still a leader, and { $leader } kept acting as leader afterward.
-diagnosis-rejected-repeatedly = { $names } refused to vote for { $who } in several rounds because they still had a leader.
+diagnosis-rejected-repeatedly = { $names } refused to vote for { $who } in several rounds because there was still a leader.
 diagnosis-leader-no-contact = { $leader } also logged that it couldn't contact { $who }.
-diagnosis-ineligible = { $who } ruled out a promotion. That happens if a replica is too far behind, disconnected or excluded from failover.
+diagnosis-ineligible-lag = The replication lag of { $names } exceeded maximum_lag_on_failover.
+diagnosis-ineligible-old-timeline = The timeline of { $names } was behind the cluster's, which check_timeline doesn't allow.
+diagnosis-ineligible-unknown-timeline = Patroni couldn't determine the timeline of { $names }, which check_timeline requires.
+diagnosis-ineligible-disconnected = { $names } had been disconnected from the master for longer than cluster-replica-validity-factor allows.
+diagnosis-ineligible-all = { $names } found no replica to promote. Sentinel skips replicas that are down, have been disconnected for too long or have priority 0.
+diagnosis-ineligible-tagged = The nofailover tag excludes { $names } from failover.
+diagnosis-ineligible-watchdog = The required watchdog on { $names } was unusable.
+diagnosis-ineligible-pre-promote = The pre_promote script failed on { $names }.
+diagnosis-ineligible-primary-alive = PostgreSQL on { $names } was still running as a primary.
+diagnosis-ineligible-peer-ahead = { $names } had received more of the WAL.
+diagnosis-ineligible-peer-preferred = { $names } had the same WAL position and a higher failover_priority.
 diagnosis-zxid-rollover = The 32-bit transaction counter overflowed, so ZooKeeper forced an election to start a new epoch. This is expected behavior.
 diagnosis-still-running = { $who } hadn't crashed: it was still sending messages as leader at { $at }. That leaves a stall or a network problem.
 diagnosis-stale-message = { $who } probably hadn't crashed: a message that it had sent as leader arrived at { $at }, after the next term had begun.
@@ -291,8 +317,21 @@ diagnosis-notice-removed =
 diagnosis-notice-bind-failed = { $who } failed to listen on its election port or quorum port { $when }. The port may be in use, or the configured address may not belong to this host.
 diagnosis-notice-no-callback = { $who } repeatedly reached { $names }, but got no connection in return. In a ZooKeeper election, the server with the higher ID must open the connection.
 diagnosis-notice-not-healthiest = { $who } declined to take the vacant leader lock { $when } because it wasn't the healthiest node. It may be lagging or not a synchronous standby, or another member may be ahead of it.
-diagnosis-notice-promotion-barred = { $who } reported { $when } that it couldn't be promoted, because of its nofailover tag, an unusable watchdog or a failed pre_promote script.
-diagnosis-notice-follower-unreachable = By { $at }, the leader { $who } couldn't reach its follower { $names } ({ $error }). Conclave found no recovery and no leader change. A leader keeps its role as long as it can reach a quorum.
+diagnosis-notice-promotion-barred = { $who } reported { $when } that it couldn't be promoted. { $reason }
+diagnosis-notice-diverged = { $who } couldn't follow the primary { $when } because their timelines had diverged. It must be rewound or reinitialized, which discards its own writes since the fork.
+diagnosis-notice-promoted-diverged =
+    The promotion of { $who } at { $at } discarded any writes that { $is_named ->
+        [true] { $names }
+       *[false] the previous primary
+    } had accepted since their timelines forked. { $who } couldn't replicate the newer timeline, and Conclave found no sign that it was rewound first.
+diagnosis-notice-follower-unreachable =
+    By { $at }, the leader { $who } couldn't reach its { $count ->
+        [one] follower
+       *[other] followers
+    } { $names } ({ $error }). Conclave found { $is_recovered ->
+        [true] no leader change.
+       *[false] no recovery and no leader change. A leader keeps its role as long as it can reach a quorum.
+    }
 diagnosis-notice-lock-lost = { $who } found that it no longer held the leader lock, and demoted itself.
 diagnosis-notice-database-failed = Patroni on { $who } gave up the leader lock at { $at } because PostgreSQL had crashed or didn't start in time.
 diagnosis-notice-renewal-canceled = { $who } canceled its own lease renewal (context canceled), as a process does when it exits.
@@ -446,6 +485,7 @@ diagnosis-check-addresses = Check that every server has the same list of address
 diagnosis-check-store = Check how quickly the service that holds the lease or session responds: { $names }.
 diagnosis-check-rate-limit = Check for CPU throttling, and check the client's rate limit: { $names }.
 diagnosis-check-eligibility = Check the replication lag and the settings that exclude replicas from failover: { $names }.
+diagnosis-check-rewind = Check the settings that rewind a diverged member or keep it from being promoted: { $names }.
 diagnosis-check-diverged-writes = Check { $who } for diverged writes.
 
 ## What the names in a check mean. Each ID ends with the first of those names, with hyphens for punctuation and spaces.
@@ -496,6 +536,7 @@ diagnosis-hint-ttl = The lock expires after ttl seconds, which must be at least 
 diagnosis-hint-GET-cluster = It lists each member's role, state and replication lag.
 diagnosis-hint-maximum_lag_on_failover = A replica that is more than this many bytes behind isn't promoted automatically.
 diagnosis-hint-tags-nofailover = A member stays a replica if it has this tag, or if the mode is "required" and its watchdog can't be activated.
+diagnosis-hint-use_pg_rewind = Both are off by default. Copy a member's data directory before it's rewound if you need its writes.
 diagnosis-hint-patronictl-list = The table header shows the cluster's system identifier. Compare it with the output of pg_controldata on each member.
 diagnosis-hint-etcd3-username = If the lock is kept in Kubernetes, check the role of the pod's service account instead.
 diagnosis-hint-rest_client_request_duration_seconds = It measures the latency of the client's requests to the API server.

@@ -75,6 +75,8 @@ pub struct ClusterLog {
     pub last: LogTime,
     /// The election timeout or lease duration, if the logs state it.
     pub timeout: Option<LogTime>,
+    /// The default timeout of the product that embeds the Raft library, if it differs from the library's.
+    pub(super) product_timeout: Option<LogTime>,
     /// Clock skews that were corrected.
     pub clock_skews: Vec<ClockOffset>,
     /// Backward clock jumps that were corrected.
@@ -143,10 +145,14 @@ impl ClusterLog {
         closed.or(losses.first()).map(|loss| loss.at)
     }
 
+    pub(crate) fn voter_count(&self, at: LogTime) -> usize {
+        self.members.iter().filter(|&&id| self.membership.is_voter(id, at)).count()
+    }
+
     /// Whether the voters at time `at` lack a quorum if the members in `without` are unavailable. Always false with
     /// fewer than three known voters, because others may exist.
     pub(crate) fn lacks_quorum(&self, without: impl IntoIterator<Item = MemberId>, at: LogTime) -> bool {
-        let voters = self.members.iter().filter(|&&id| self.membership.is_voter(id, at)).count();
+        let voters = self.voter_count(at);
         let missing = without.into_iter().filter(|&id| self.membership.is_voter(id, at));
         voters > 2 && self.blocks_quorum(missing.collect::<BTreeSet<_>>().len(), voters)
     }
@@ -199,7 +205,7 @@ impl ClusterLog {
     /// How long followers wait at least for an unresponsive leader.
     pub(super) fn min_timeout(&self) -> LogTime {
         let default_timeout = self.system.simulation.and_then(|profile| LogTime::try_from(profile.timeout).ok());
-        self.timeout.or(default_timeout).unwrap_or(0)
+        self.timeout.or(self.product_timeout).or(default_timeout).unwrap_or(0)
     }
 
     /// A member's events at or after `from`.

@@ -3,6 +3,7 @@
 use super::cluster_log::{ClusterLog, ContactLoss, SLACK};
 use super::isolation::{Isolation, detect_isolation};
 use super::late_restarts::outlived_takeover;
+use super::missing_voters::with_lost_voters;
 use super::outage_index::Outages;
 use super::outages::Outage;
 use super::tenure::{Tenure, TenureEnd};
@@ -45,7 +46,7 @@ pub enum EndCause {
     /// Peers timed out waiting for the leader, or it missed its replacement or stopped logging its regular activity.
     /// `resumed_at` is the time of its next line, with no restart in between.
     Silent { resumed_at: Option<LogTime> },
-    /// The leader lost its quorum because the `missing` voters were down. `is_logged` is true if it logged the loss
+    /// The leader lost its quorum because the `missing` voters were unavailable. `is_logged` is true if it logged the loss
     /// itself.
     LostQuorum { missing: Vec<MemberId>, is_logged: bool },
     /// The leader kept running but was partitioned from its peers. `is_logged` is true if it logged that it stepped
@@ -126,7 +127,9 @@ pub fn end_cause(log: &ClusterLog, outages: &Outages, tenure: &Tenure, next: Opt
     // A ZooKeeper leader always logs its step-down, so without it the lines before its next role may be a startup.
     let may_have_restarted = log.system.has(Quirk::StartsLikeFormerLeader) && tenure.end == Some(TenureEnd::Followed);
     Some(match reason {
-        StepDownReason::LostQuorum => EndCause::LostQuorum { missing, is_logged: true },
+        StepDownReason::LostQuorum => {
+            EndCause::LostQuorum { missing: with_lost_voters(log, leader, at, &missing), is_logged: true }
+        }
         _ if lacks_quorum => EndCause::LostQuorum { missing, is_logged: false },
         StepDownReason::StoreFailed => EndCause::StoreFailed { from: store_failed_at().unwrap_or(at) },
         StepDownReason::Stopped => EndCause::Stopped { back_at: None, stop_kind: StopKind::Requested },

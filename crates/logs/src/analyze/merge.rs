@@ -9,12 +9,14 @@ use super::clock_jumps::{correct_backward_jumps, correct_forward_jumps};
 use super::clock_skew::{align_time_zones, correct_skew};
 use super::cluster_log::{ClockOffset, ClusterLog, ContactLoss, SLACK};
 use super::elimination::{identify_by_elimination, name_remaining};
+use super::estimates::bound_estimates;
 use super::host_names::identify_by_host_name;
 use super::lost_leaders::identify_lost_leaders;
 use super::member_identity as identity;
 use super::membership::Membership;
 use super::provenance::index_lines;
 use super::role_gaps::drop_leadership_before_role_gaps;
+use super::stale_messages::retract_delayed_heartbeats;
 use crate::parse::{
     LeaderKind, LogEvent, LogEventKind as Kind, LogSource, MemberId, MemberNames, NameOrigin, ParsedLogs, Quirk,
     Symptom, SymptomKind,
@@ -97,12 +99,14 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
         event.kind = event.kind.map_members(|id| names.resolve(id));
     }
     events.sort_by_key(|event| event.at);
+    bound_estimates(system, &sources, &mut events);
     let symptoms: Vec<LogEvent> = events.extract_if(.., |event| matches!(event.kind, Kind::Symptom(_))).collect();
     restore_backdated_times(&mut events);
     retract_requested_timeouts(&mut events);
     if system.uses_quorum && !system.is_complete {
         retract_losses_during_shutdown(&mut events);
     }
+    retract_delayed_heartbeats(&mut events);
     dedup_events(&mut events);
     events.shrink_to_fit();
     // An inferred mention doesn't identify a member.
@@ -145,6 +149,7 @@ pub fn merge_logs(parsed: ParsedLogs) -> ClusterLog {
         lines,
         line_refs,
         timeout: sources.iter().find_map(|source| source.timeout),
+        product_timeout: sources.iter().find_map(|source| source.product_timeout),
         clock_skews,
         backward_jumps,
         forward_jumps,

@@ -166,7 +166,10 @@ pub fn add_peer_reports(log: &ClusterLog, claims: &mut Vec<Claim>) {
         if log.system.uses_lock && !is_past && upcoming.peek().is_some_and(is_seen_soon) {
             continue;
         }
-        let is_later = !is_first || is_reelection || is_announced || report.follows_election(log);
+        let follows_own_term = claims.last().is_some_and(|Claim { tenure, .. }| {
+            log.system.uses_quorum && tenure.leader == leader && tenure.term.is_some() && tenure.term < term
+        });
+        let is_later = !is_first || follows_own_term || is_reelection || is_announced || report.follows_election(log);
         // The leader's own log is more reliable than its peers' reports, unless a term number settles the matter.
         let has_own_log = term.is_none()
             && !is_announced

@@ -3,6 +3,7 @@
 use super::cluster_log::{ClusterLog, ContactLoss, SLACK};
 use super::leadership_claims::Claim;
 use super::silent_ends::steady_interval;
+use super::suspicions::max_election_time;
 use super::tenure::TRANSITION_WINDOW;
 use crate::parse::{LogEvent, LogEventKind, MemberId};
 use crate::time::{LogTime, SECOND};
@@ -42,7 +43,30 @@ pub fn silent_since(log: &ClusterLog, claim: &Claim, at: LogTime) -> Option<LogT
 /// When its peers lost contact with the leader in `claim`, if it has logged nothing from then until `at`.
 pub fn lost_since(log: &ClusterLog, claim: &Claim, at: LogTime) -> Option<LogTime> {
     let (_, since) = silence_start(log, claim, at);
-    log.lost_after(claim.tenure.leader, since).filter(|&lost| lost <= at + SECOND / 10)
+    let leader = claim.tenure.leader;
+    let lost_after = |since| log.lost_after(leader, since).filter(|&lost| lost <= at + SECOND / 10);
+    let first = lost_after(since)?;
+    match last_recovery(log, leader, first, at) {
+        None => Some(first),
+        // A leader that has restarted accepts connections too.
+        Some(recovery) if recovery.kind == LogEventKind::FoundPeer { peer: leader } => {
+            lost_after(recovery.at).or(Some(first))
+        }
+        Some(recovery) => lost_after(recovery.at),
+    }
+}
+
+/// The last line in which a member that lost `leader` at `since` or later has it back, well before the time `at`.
+fn last_recovery(log: &ClusterLog, leader: MemberId, since: LogTime, at: LogTime) -> Option<&LogEvent> {
+    // Shortly before an election, the line may be due to a delayed message or a lock that hasn't expired yet.
+    let margin = if log.system.has_sentinels { SLACK } else { max_election_time(log) };
+    log.events_between(since + 1, at.saturating_sub(margin)).iter().rfind(|event| {
+        let is_contact = match event.kind {
+            LogEventKind::SawLeader { leader: seen, .. } | LogEventKind::FoundPeer { peer: seen } => seen == leader,
+            _ => false,
+        };
+        is_contact && log.losses_between(leader, since, event.at).iter().any(|loss| loss.reporter == event.member)
+    })
 }
 
 /// The time of the last line that the leader in `claim` logged before `at`, and the time after which a peer's loss of

@@ -1,6 +1,7 @@
 //! Tells the loss of a leader from a mere suspicion. A member that is cut off sees the same as one whose leader failed.
 
 use super::cluster_log::{ClusterLog, SLACK};
+use super::estimates::MAX_ASSUMED_TIMEOUT;
 use crate::parse::{LogEvent, LogEventKind, MemberId, Quirk};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
@@ -43,6 +44,14 @@ pub fn is_unconfirmed_until(log: &ClusterLog, leader: MemberId, since: LogTime, 
     // Another candidate in a split vote has lost the leader too.
     let rivals = witnesses_between(log, leader, since, noticed_by);
     !gives_up || since < until && rivals.iter().all(|&rival| rival == leader || rival == witness)
+}
+
+/// When the election timer began that first expired after `leader` was lost at `since`, going by the assumed timeout.
+/// That is later than `since` if another line shows that the real timeout is longer.
+pub fn timer_start(log: &ClusterLog, leader: MemberId, since: LogTime) -> LogTime {
+    let losses = log.losses_between(leader, since, since + 2 * MAX_ASSUMED_TIMEOUT);
+    let expiry = losses.iter().find(|loss| loss.as_leader).map(|loss| loss.line);
+    losses.iter().find(|loss| !loss.as_leader && Some(loss.line) == expiry).map_or(since, |loss| loss.at)
 }
 
 /// The only member that lost `leader` from `since` on, if no other member is seen to take part in an election.

@@ -5,9 +5,9 @@ use super::coverage::may_be_joined;
 use super::leadership_claims::Claim;
 use super::outages::startup_time;
 use super::silence::{final_shutdown, gone_since, last_renewal, lost_since, silent_since};
-use super::suspicions::{has_known_witness, is_only_suspected, is_unconfirmed_until, max_election_time};
+use super::suspicions::{has_known_witness, is_only_suspected, is_unconfirmed_until, max_election_time, timer_start};
 use super::tenure::{MIN_TENURE, StartEvidence, Tenure, TenureEnd};
-use crate::parse::{LogEvent, LogEventKind, Notice, Quirk, SymptomKind};
+use crate::parse::{LogEvent, LogEventKind, Notice, Quirk, Symptom, SymptomKind};
 use crate::time::{LogTime, SECOND};
 
 /// The tenure of `claim`, and the period in which its leader resumed as a stale leader, if it did. `successor` is the claim
@@ -112,13 +112,30 @@ fn end_without_successor(log: &ClusterLog, claim: &Claim, reelected_at: Option<L
         });
         return inferred_end(claim, silent, at, lost_since(log, claim, at).is_none());
     }
-    let Some(at) = gone_since(log, claim).or_else(|| final_shutdown(log, claim)) else { return claim.tenure.clone() };
+    let gone_at = gone_since(log, claim).or_else(|| final_shutdown(log, claim));
+    if let Some(vacant_at) = lock_vacant_at(log, claim) {
+        let dated = gone_at.or_else(|| last_renewal(log, claim, vacant_at));
+        return inferred_end(claim, dated, claim.tenure.last_seen.at, gone_at.is_none());
+    }
+    let Some(at) = gone_at else { return claim.tenure.clone() };
     let is_end_suspected = is_only_suspected(log, claim.tenure.leader, at);
     // A suspicion says nothing unless the member that has it is known.
     if is_end_suspected && !has_known_witness(log, claim.tenure.leader, at) {
         return claim.tenure.clone();
     }
     Tenure { is_end_suspected, ..inferred_end(claim, Some(at), at, false) }
+}
+
+/// When a replica first ruled itself out after the holder in `claim` was last seen. It does so only if the lock is vacant.
+fn lock_vacant_at(log: &ClusterLog, claim: &Claim) -> Option<LogTime> {
+    if !log.system.uses_lock {
+        return None;
+    }
+    let later = &log.symptoms[log.symptoms.partition_point(|event| event.at <= claim.tenure.last_seen.at)..];
+    let race = later.iter().find(|event| {
+        matches!(event.kind, LogEventKind::Symptom(Symptom { kind: SymptomKind::IneligibleReplica(_), .. }))
+    });
+    race.map(|event| event.at)
 }
 
 /// Ends `claim` when `successor` took over, unless its leader kept working. Returns what `close_claim` does.
@@ -133,7 +150,9 @@ fn end_by_replacement(log: &ClusterLog, claim: &Claim, successor: &Claim) -> (Te
     let timeout = if log.system.has(Quirk::TimeoutVaries) { log.timeout.unwrap_or(SECOND) } else { log.min_timeout() };
     let timed_out_at = || (next - timeout).max(log.line_before(leader, next).unwrap_or(LogTime::MIN));
     let silent = silent_since(log, claim, next)
-        .filter(|&since| !is_unconfirmed_until(log, leader, since, next - max_election_time(log)))
+        .filter(|&since| {
+            !is_unconfirmed_until(log, leader, timer_start(log, leader, since), next - max_election_time(log))
+        })
         .or_else(|| has_missed_election.then(timed_out_at));
     match (silent, claim.end) {
         (None, Some((at, end))) if !is_exclusive(log) => return (logged_end(claim, at, end), None),

@@ -3,7 +3,7 @@
 use super::finding::{Cause, Finding, Incident};
 use crate::SystemId;
 use crate::analyze::ClusterLog;
-use crate::parse::{Advice, CheckEntry, Failure, Notice, Quirk, StallKind, System, checks};
+use crate::parse::{Advice, CheckEntry, Failure, Ineligibility, Notice, Quirk, StallKind, System, checks};
 
 /// What to check in the system that wrote `log` to confirm and fix the cause of `finding`, most useful first. Empty
 /// only for a planned change.
@@ -79,11 +79,13 @@ fn relevant_advice(finding: &Finding) -> &'static [Advice] {
         Cause::StillRunning { .. } => &[DiskLatency, Load, Network, Timeout],
         Cause::PromotionTimedOut => &[Advice::Promotion, Members],
         Cause::EpochMismatch(_) => &[Advice::Epochs, Members],
-        Cause::Partition | Cause::HigherTerm { .. } | Cause::IsolatedFollower { .. } => &[Network],
+        Cause::Partition | Cause::BrokenLink { .. } | Cause::HigherTerm { .. } | Cause::IsolatedFollower { .. } => {
+            &[Network]
+        }
         Cause::Unresponsive | Cause::LostContact | Cause::SawHigherTerm | Cause::FollowerTimedOut { .. } => {
             &[Load, Network, Timeout]
         }
-        Cause::IneligibleReplica => &[Eligibility, Members],
+        Cause::IneligibleReplicas(_) => &[Eligibility, Members],
         Cause::OutOfMemory | Cause::DiskFull | Cause::FatalError | Cause::LeaderDown | Cause::ZxidRollover => {
             &[Members]
         }
@@ -115,7 +117,9 @@ fn notice_advice(notice: Notice) -> &'static [Advice] {
         Notice::Failsafe | Notice::Demoted | Notice::LockHeld | Notice::LockUnconfirmed => &[StoreHealth, Members],
         Notice::LogLost | Notice::Leaving | Notice::SetupFailed | Notice::NotReady => &[Members],
         Notice::NotHealthiest => &[Members, Eligibility],
-        Notice::PromotionBarred => &[Advice::PromotionBarred, Members],
+        Notice::PromotionBarred(Ineligibility::Tagged | Ineligibility::Watchdog) => &[Advice::PromotionBarred, Members],
+        Notice::PromotionBarred(_) => &[Members],
+        Notice::Diverged | Notice::PromotedDiverged => &[Advice::Rewind, Members],
         Notice::NotVoter | Notice::Removed | Notice::DatabaseFailed | Notice::RenewalCanceled => &[Members],
         Notice::DataUnreadable | Notice::DatabaseRestarted | Notice::LockReleased => &[Members],
         Notice::DataMissing { .. } | Notice::AlreadyBootstrapped => &[Members],

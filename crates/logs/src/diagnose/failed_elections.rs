@@ -3,9 +3,9 @@
 use super::Evidence;
 use super::connections::{Explanation, ROUND_TIME, explain_failures, retain_lasting};
 use super::finding::{Attempts, Cause, Finding, Incident};
-use crate::analyze::{RETRY_INTERVAL, SLACK};
+use crate::analyze::{RETRY_INTERVAL, SLACK, StartEvidence, TenureEnd};
 use crate::line_ref::LineRef;
-use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, Quirk, RefusalReason, SymptomKind};
+use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, Notice, Quirk, RefusalReason, SymptomKind};
 use crate::time::{LogTime, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -86,13 +86,40 @@ impl Evidence<'_> {
             LogEventKind::Symptom(symptom) => symptom.kind == SymptomKind::LeaderFound,
             _ => false,
         };
-        let mut sightings: Vec<LogTime> =
-            log.events.iter().chain(&log.symptoms).filter(shows_leader).map(|event| event.at).collect();
+        let mut sightings: Vec<LogTime> = log
+            .events
+            .iter()
+            .chain(&log.symptoms)
+            .filter(shows_leader)
+            .filter(|event| !self.is_outdated(event))
+            .map(|event| event.at)
+            .collect();
         sightings.sort_unstable();
         sightings.dedup();
         let starts = [log.first].into_iter().chain(sightings.iter().map(|at| at + 1));
         let ends = sightings.iter().copied().map(Some).chain([None]);
         starts.zip(ends).map(|(from, until)| Period { from, until }).collect()
+    }
+
+    /// Whether `sighting` is a follower's belief in a leader that had already logged its step-down.
+    fn is_outdated(&self, sighting: &LogEvent) -> bool {
+        let started = &self.tenures[..self.tenures.partition_point(|tenure| tenure.from <= Some(sighting.at))];
+        let Some(tenure) = started.last().filter(|tenure| matches!(tenure.end, Some(TenureEnd::SteppedDown(_)))) else {
+            return false;
+        };
+        let (leader, term) = match sighting.kind {
+            LogEventKind::SawLeader { leader, term } => (leader, term),
+            LogEventKind::RefusedVote { term, .. } => (tenure.leader, term),
+            _ => return false,
+        };
+        // Without a term, only the next leader's own win shows that the line isn't about a successor.
+        let next = self.tenures.get(started.len());
+        let is_same_term = if term.is_some() {
+            term == tenure.term
+        } else {
+            next.is_some_and(|next| next.start_evidence == StartEvidence::Logged)
+        };
+        self.log.system.uses_quorum && leader == tenure.leader && is_same_term && tenure.until < Some(sighting.at)
     }
 
     fn candidacies(&self, period: Period) -> BTreeMap<MemberId, Candidacy<'_>> {
@@ -124,7 +151,9 @@ impl Evidence<'_> {
         }
         for (event, symptom) in self.symptoms(period.from, end) {
             let is_failure = match symptom.kind {
-                SymptomKind::ElectionFailed | SymptomKind::IneligibleReplica | SymptomKind::PromotionTimedOut => true,
+                SymptomKind::ElectionFailed | SymptomKind::IneligibleReplica(_) | SymptomKind::PromotionTimedOut => {
+                    true
+                }
                 // A candidate that can't read the lease does not know whether another one holds it.
                 SymptomKind::Store(_) => self.tenures.is_empty() && self.log.system.has(Quirk::PollsLock),
                 _ => false,
@@ -218,9 +247,17 @@ impl Evidence<'_> {
     /// The reason that `member` itself gave within `from..=until` for being unable to take over or to fail over.
     fn reported_obstacle(&self, member: MemberId, from: LogTime, until: LogTime) -> Option<Explanation> {
         let own_symptoms = || self.symptoms(from, until).filter(|(event, _)| event.member == member);
-        let ineligible = own_symptoms().filter(|(_, symptom)| symptom.kind == SymptomKind::IneligibleReplica).last();
-        if let Some((event, _)) = ineligible {
-            return Some((Cause::IneligibleReplica, vec![event.line]));
+        let ineligible = self.symptoms(from, until).filter_map(|(event, symptom)| match symptom.kind {
+            SymptomKind::IneligibleReplica(reason) => Some(((reason, event.member), event.line)),
+            SymptomKind::Notice(Notice::PromotionBarred(reason)) if symptom.peer.is_none() => {
+                Some(((reason, event.member), event.line))
+            }
+            _ => None,
+        });
+        let ineligible: BTreeMap<_, _> = ineligible.collect();
+        if ineligible.keys().any(|&(_, replica)| replica == member) {
+            let (replicas, lines) = ineligible.into_iter().unzip();
+            return Some((Cause::IneligibleReplicas(replicas), lines));
         }
         if let Some((event, _)) = own_symptoms().find(|(_, symptom)| symptom.kind == SymptomKind::PromotionTimedOut) {
             return Some((Cause::PromotionTimedOut, vec![event.line]));

@@ -8,7 +8,7 @@ use super::takeovers::Takeover;
 use super::triggers::Trigger;
 use crate::analyze::SLACK;
 use crate::line_ref::LineRef;
-use crate::parse::{Epochs, Failure, MemberId, Notice, Operation, StallKind};
+use crate::parse::{Epochs, Failure, Ineligibility, MemberId, Notice, Operation, StallKind};
 use crate::time::LogTime;
 
 #[derive(Clone, Debug)]
@@ -93,6 +93,13 @@ pub enum Cause {
     /// An operator requested a failover. Holds the replica that was promoted and when, if the logs show that.
     ManualFailover(Option<(MemberId, LogTime)>),
     Partition,
+    /// Both ends of one link failed to connect. `outbound` is the follower's error, and `inbound` the leader's.
+    BrokenLink {
+        follower: MemberId,
+        leader: MemberId,
+        outbound: Failure,
+        inbound: Failure,
+    },
     /// The leader crashed, was paused or was partitioned, and the logs don't show which.
     Unresponsive,
     /// Like `Unresponsive`, but the evidence is a gap in the leader's own log.
@@ -162,7 +169,8 @@ pub enum Cause {
         attempts: Option<Attempts>,
         is_mutual: bool,
     },
-    IneligibleReplica,
+    /// Each member that ruled out a promotion, ordered by its reason.
+    IneligibleReplicas(Vec<(Ineligibility, MemberId)>),
     PromotionTimedOut,
     EpochMismatch(Option<Epochs>),
     ZxidRollover,
@@ -190,7 +198,7 @@ impl Finding {
             Cause::Trigger(_) => "membership_change",
             Cause::LeaderRemoved => "leader_removed",
             Cause::PlannedTransfer { .. } | Cause::ManualFailover(_) => "planned_transfer",
-            Cause::Partition => "partition",
+            Cause::Partition | Cause::BrokenLink { .. } => "partition",
             Cause::LostContact => "no_leader_contact",
             Cause::Unresponsive | Cause::FellSilent(_) | Cause::StillRunning { .. } | Cause::MasterDown { .. } => {
                 "unresponsive_leader"
@@ -207,7 +215,7 @@ impl Finding {
             Cause::HigherTerm { rejoined: false, .. } | Cause::SawHigherTerm => "higher_term",
             Cause::FollowerTimedOut { .. } => "higher_term",
             Cause::IsolatedFollower { .. } => "isolated_follower",
-            Cause::IneligibleReplica => "no_eligible_replica",
+            Cause::IneligibleReplicas(_) => "no_eligible_replica",
             Cause::PromotionTimedOut => "promotion_timeout",
             Cause::EpochMismatch(_) => "epoch_mismatch",
             Cause::ZxidRollover => "zxid_rollover",
@@ -243,10 +251,11 @@ impl Finding {
         matches!(self.cause, Cause::StillRunning { .. })
     }
 
-    /// How much the finding matters to the reader: an outage that continues comes first, and then the more specific
-    /// explanations. Planned changes come after all failures.
+    /// How much the finding matters to the reader: lost data comes first, then an outage that continues, and then the more
+    /// specific explanations. Planned changes come after all failures.
     pub(super) fn rank(&self) -> u8 {
         match (&self.incident, &self.cause) {
+            _ if self.notice() == Some(Notice::PromotedDiverged) => 9,
             _ if matches!(self.notice(), Some(Notice::Busy(_))) => 8,
             (Incident::Circumstance | Incident::Warning | Incident::Election | Incident::Stated(_), _) => 0,
             (_, Cause::PlannedTransfer { .. } | Cause::ManualFailover(_)) => 1,

@@ -6,6 +6,7 @@ use super::finding::{Cause, Finding, Incident};
 use super::stalls::Stall;
 use crate::analyze::{
     EndCause, SLACK, StopKind, Tenure, TenureEnd, end_cause, may_have_hung, next_tenure, sole_witness,
+    unrecovered_losses,
 };
 use crate::line_ref::LineRef;
 use crate::parse::{Failure, LeaderKind, LogEvent, LogEventKind, MemberId, Quirk, Symptom, SymptomKind};
@@ -14,7 +15,7 @@ use crate::time::{LogTime, SECOND};
 /// How long before and after a leader change connection errors count. Systems repeat them only every few seconds.
 const CONNECTION_WINDOW: LogTime = 15 * SECOND;
 /// How long before it deposes the leader a member's absence still explains its higher term.
-const ABSENCE_WINDOW: LogTime = 60 * SECOND;
+pub(super) const ABSENCE_WINDOW: LogTime = 60 * SECOND;
 /// How many lines that show the end of a tenure are cited after those that show its cause.
 const MAX_END_LINES: usize = 3;
 
@@ -57,6 +58,12 @@ impl Evidence<'_> {
             if explained[0].cause == Cause::LeaderDown
                 && change.restarted_late()
                 && let Some((cause, lines)) = self.still_running(leader, at).or_else(|| self.stated_loss(&explained[0]))
+            {
+                explained[0].cause = cause;
+                explained[0].lines.splice(..0, lines);
+            }
+            if matches!(explained[0].cause, Cause::Unknown | Cause::Unresponsive | Cause::FollowerTimedOut { .. })
+                && let Some((cause, lines)) = next.and_then(|next| self.witnessed_disruption(tenure, next))
             {
                 explained[0].cause = cause;
                 explained[0].lines.splice(..0, lines);
@@ -152,7 +159,11 @@ impl Change<'_> {
                 Cause::Connections { failures, .. } => failures.iter().any(|(failure, _)| failure.is_rejection()),
                 _ => false,
             };
-            return self.unreachable_peers().filter(is_rejection).unwrap_or(stated(fallback));
+            let losses = down
+                .iter()
+                .filter_map(|&voter| unrecovered_losses(self.evidence.log, self.leader, voter, self.at).next());
+            let lines = losses.map(|loss| loss.line).collect();
+            return self.unreachable_peers().filter(is_rejection).unwrap_or((fallback, lines));
         }
         let own_stall = stalls.iter().find(|stall| stall.is_long && stall.member == self.leader);
         (self.zxid_rollover().or_else(|| self.out_of_memory()))

@@ -3,9 +3,12 @@
 //! A symptom counts as a cause only if it is close in time to the incident and concerns a member that could have
 //! caused it. When in doubt, the cause is `Cause::Unknown`.
 
+mod broken_links;
 mod checks;
 mod connections;
 mod contact_losses;
+mod disruptions;
+mod diverged_timelines;
 mod episodes;
 mod failed_elections;
 mod failed_joins;
@@ -16,6 +19,7 @@ mod manual_failovers;
 mod missed_renewals;
 mod notices;
 mod open_failovers;
+mod outage_scope;
 mod recoveries;
 mod rejected_candidates;
 mod reported_losses;
@@ -34,6 +38,7 @@ mod witnessed_elections;
 pub(crate) use checks::{checks_for, store_disk_check};
 pub(crate) use finding::{Attempts, Cause, Finding, Incident};
 pub(crate) use notices::Stated;
+pub(crate) use outage_scope::affected_minority;
 pub(crate) use shared_losses::SharedLoss;
 pub(crate) use silent_leaders::Silence;
 pub(crate) use simulations::simulation_for;
@@ -71,6 +76,7 @@ pub(crate) fn diagnose(log: &ClusterLog, tenures: &[Tenure], outages: &Outages) 
     evidence.add_stated_causes(&mut findings);
     if findings.is_empty() {
         findings = evidence.find_warnings();
+        findings.extend(evidence.explain_broken_link());
         findings.extend(evidence.explain_rejected_candidate());
         findings.extend(evidence.find_stalled_election());
         evidence.add_notices(&mut findings);
@@ -102,6 +108,7 @@ pub(crate) fn diagnose(log: &ClusterLog, tenures: &[Tenure], outages: &Outages) 
     if lacks_cause(&findings) {
         findings.extend(evidence.explain_reported_loss().or_else(|| evidence.explain_reported_failure()));
     }
+    findings.extend(evidence.explain_diverged_timelines());
     findings.sort_by_key(|finding| Reverse((finding.rank(), finding.leaderless)));
     let may_have_recovered = |finding: &Finding| match finding.incident {
         Incident::FailedElections { until, .. } => log.system.has_sentinels && until.is_some(),

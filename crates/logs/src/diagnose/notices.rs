@@ -79,7 +79,8 @@ pub(super) fn notice_id(notice: Notice) -> &'static str {
         Notice::RenewalFailed | Notice::LockUnconfirmed => "lease_renewal",
         Notice::NotVoter | Notice::Removed => "not_a_voter",
         Notice::BindFailed => "bind_failed",
-        Notice::NotHealthiest | Notice::PromotionBarred => "no_eligible_replica",
+        Notice::NotHealthiest | Notice::PromotionBarred(_) => "no_eligible_replica",
+        Notice::Diverged | Notice::PromotedDiverged => "diverged_timeline",
         Notice::LockLost => "lock_vacant",
         Notice::DatabaseFailed => "fatal_error",
         Notice::RenewalCanceled => "shutdown",
@@ -132,7 +133,7 @@ pub(super) fn is_obstacle(notice: Notice) -> bool {
     use Notice::{BindFailed, LeaderUnreachable, NoCallback, NotHealthiest, NotVoter, PromotionBarred, Removed};
     matches!(
         notice,
-        NotVoter | Removed | BindFailed | NoCallback | NotHealthiest | PromotionBarred | LeaderUnreachable(_)
+        NotVoter | Removed | BindFailed | NoCallback | NotHealthiest | PromotionBarred(_) | LeaderUnreachable(_)
     ) || matches!(notice, Notice::NotReady | Notice::LogLost | Notice::DataUnreadable | Notice::Leaving)
         || matches!(
             notice,
@@ -383,7 +384,12 @@ impl Evidence<'_> {
 fn is_warning(notice: Notice) -> bool {
     !matches!(
         notice,
-        Notice::LockLost | Notice::RenewalCanceled | Notice::LockHeld | Notice::SlotsTaken | Notice::Busy(_)
+        Notice::LockLost
+            | Notice::RenewalCanceled
+            | Notice::LockHeld
+            | Notice::SlotsTaken
+            | Notice::Busy(_)
+            | Notice::Diverged
     )
 }
 
@@ -392,6 +398,7 @@ fn supersedes(notice: Notice, other: Notice) -> bool {
     matches!(
         (notice, other),
         (Notice::SlowRequest, Notice::ReadIndexDelayed)
+            | (Notice::PromotionBarred(_), Notice::NotHealthiest)
             | (Notice::DatabaseFailed | Notice::DataMissing { .. }, Notice::LockReleased)
             | (Notice::Failsafe, Notice::StoreFailed(_))
             | (Notice::LeaderTimedOut, Notice::StoppedFollowing)

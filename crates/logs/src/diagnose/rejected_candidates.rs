@@ -17,18 +17,24 @@ impl Evidence<'_> {
         let log = self.log;
         let [tenure] = self.tenures else { return None };
         // Members also start elections while they restart or join.
-        let is_routine = |event: &LogEvent| event.kind == LogEventKind::Started || event.kind.changes_membership();
+        let is_routine = |event: &LogEvent| {
+            Some(event.at) > tenure.from && (event.kind == LogEventKind::Started || event.kind.changes_membership())
+        };
         if log.system.is_sharded || log.last - log.first > MAX_EXCERPT_SPAN || log.events.iter().any(is_routine) {
             return None;
         }
         let (first, candidate) = log.events.iter().find_map(|event| Some((event, rejected_candidate(event)?)))?;
+        let silence = self.symptoms(log.first, log.last).find(|(event, symptom)| {
+            event.member == tenure.leader && symptom.kind == SymptomKind::NoContact && symptom.peer == Some(candidate)
+        });
+        let shows_leading = |event: &LogEvent| {
+            event.kind == LogEventKind::ActedAsLeader || silence.is_some() && rejected_candidate(event).is_some()
+        };
         // Voters keep a dead leader until their own timeouts expire, so the leader must have acted soon afterward.
         let mut next_events =
             log.events_of(tenure.leader, first.at + 1).take_while(|event| event.at < first.at + self.lead_time());
         let is_alive = match log.has_log(tenure.leader) {
-            true => {
-                next_events.any(|event| event.kind == LogEventKind::ActedAsLeader) && !may_be_joined(log, tenure.leader)
-            }
+            true => next_events.any(shows_leading) && !may_be_joined(log, tenure.leader),
             false => self.is_rejected_persistently(candidate),
         };
         if !is_alive
@@ -42,9 +48,6 @@ impl Evidence<'_> {
         let rejections = log.events.iter().filter(|event| rejected_candidate(event) == Some(candidate));
         let mut lines: Vec<_> =
             rejections.filter(|event| voters.insert(event.member)).map(|event| event.line).collect();
-        let silence = self.symptoms(log.first, log.last).find(|(event, symptom)| {
-            event.member == tenure.leader && symptom.kind == SymptomKind::NoContact && symptom.peer == Some(candidate)
-        });
         // A leader that first appears after the rejection may be the successor of the one that the voters meant.
         if tenure.first_seen.at > first.at + if silence.is_some() { self.timeout } else { 0 } {
             return None;
@@ -68,17 +71,19 @@ impl Evidence<'_> {
         Some(Finding { incident: Incident::Warning, member: candidate, at: first.at, cause, lines, leaderless: 0 })
     }
 
-    /// Whether several voters rejected `candidate` for longer than they would have kept a dead leader.
+    /// Whether voters rejected `candidate` for longer than they would have kept a dead leader.
     fn is_rejected_persistently(&self, candidate: MemberId) -> bool {
         let rejections = || self.log.events.iter().filter(|event| rejected_candidate(event) == Some(candidate));
         let mut rounds: Vec<LogTime> = rejections().map(|event| event.at).collect();
         rounds.dedup_by(|later, earlier| *later - *earlier < self.timeout);
-        rounds.len() >= MIN_ROUNDS && rejections().map(|event| event.member).collect::<BTreeSet<_>>().len() > 1
+        let voters: BTreeSet<MemberId> = rejections().map(|event| event.member).collect();
+        // If the timeout is only assumed, one voter may have a longer one.
+        rounds.len() >= MIN_ROUNDS && (voters.len() > 1 || self.log.timeout.is_some())
     }
 }
 
 /// The candidate that `event` rejects because its writer has a leader.
-fn rejected_candidate(event: &LogEvent) -> Option<MemberId> {
+pub(super) fn rejected_candidate(event: &LogEvent) -> Option<MemberId> {
     match event.kind {
         LogEventKind::RefusedVote { candidate, reason: RefusalReason::HasLeader, .. } => Some(candidate),
         _ => None,

@@ -13,6 +13,8 @@ pub fn simulation_for(system: &System, finding: &Finding, is_cut_off: bool) -> O
 fn simulated_fault(finding: &Finding) -> Option<Fault> {
     let is_leader_change = finding.incident == Incident::LeaderChange;
     Some(match &finding.cause {
+        Cause::BrokenLink { .. } => Fault::Disruption,
+        Cause::Connections { .. } if matches!(finding.incident, Incident::ContactLoss { .. }) => Fault::Disruption,
         Cause::Stall(stall) if stall.member == finding.member => Fault::LeaderPaused,
         Cause::Unresponsive | Cause::FellSilent(_) | Cause::LostContact | Cause::StillRunning { .. } => {
             Fault::LeaderPaused

@@ -3,16 +3,12 @@
 use super::Evidence;
 use super::connections::explain_failures;
 use super::finding::{Cause, Finding, Incident};
-use super::notices::Stated;
-use crate::parse::{Failure, LogEvent, LogEventKind, MemberId, Notice, Quirk, SymptomKind};
+use crate::parse::{Failure, LogEvent, LogEventKind, MemberId, Quirk, SymptomKind};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeSet;
 
 /// Warnings in a longer log are diagnosed only if they span at least half of it.
 pub(super) const MAX_EXCERPT_SPAN: LogTime = 300 * SECOND;
-
-/// A follower that is unreachable for less time may merely be restarting.
-const MIN_FOLLOWER_OUTAGE: LogTime = 5 * SECOND;
 
 impl Evidence<'_> {
     /// The warnings that could cause a leader change. Empty if the logs show a cluster that starts, elects or follows
@@ -70,28 +66,6 @@ impl Evidence<'_> {
         findings.extend(self.long_stalls());
         findings.retain(|finding| is_quiet(&finding.member) || finding.cause == Cause::SessionExpired);
         findings
-    }
-
-    /// A leader's repeated errors in connecting to one follower, in a short excerpt of its log that shows no recovery.
-    pub(super) fn find_unreachable_follower(&self) -> Option<Finding> {
-        let (log, [tenure]) = (self.log, self.tenures) else { return None };
-        let member = tenure.leader;
-        let is_only_log = log.members.iter().all(|&other| other == member || !log.has_log(other));
-        if !log.system.uses_quorum
-            || !is_only_log
-            || tenure.from.or(tenure.until).is_some()
-            || log.last - log.first > MAX_EXCERPT_SPAN
-        {
-            return None;
-        }
-        let failures = Vec::from_iter(self.failures(member, log.first, log.last, log.last));
-        let [(Some(peer), (failure, last, last_line))] = failures[..] else { return None };
-        let (first, _) = self.symptoms(log.first, last).find(|(_, symptom)| {
-            matches!(symptom.kind, SymptomKind::Connection(_) | SymptomKind::NoContact) && symptom.peer == Some(peer)
-        })?;
-        let lines = vec![first.line, last_line];
-        let stated = Stated::lasting(Notice::FollowerUnreachable(failure), member, Some(peer), first.at..=last, lines);
-        (last - first.at >= MIN_FOLLOWER_OUTAGE).then(|| stated.into_finding())
     }
 
     /// The long stalls in a short excerpt that shows the start of an election, but no startup and no winner.

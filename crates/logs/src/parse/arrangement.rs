@@ -7,8 +7,8 @@ use super::parsed_logs::ParsedLogs;
 use super::source::LogSource;
 use crate::line_ref::LineRef;
 use crate::split::{
-    FileGroup, OrderClue, RoleClue, attributable_lines, find_log_starts, is_shuffled, split_at_new_processes,
-    time_order,
+    FileGroup, MAX_PASTE_LINES, OrderClue, RoleClue, attributable_lines, find_log_starts, find_paragraph_logs,
+    is_shuffled, split_at_new_processes, time_order,
 };
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
@@ -32,6 +32,8 @@ pub struct Stretch {
     pub part: Option<usize>,
     /// Whether the lines may belong to either of two logs.
     pub is_unattributed: bool,
+    /// Whether empty lines delimit the log, which makes it as reliable as a separate file.
+    pub is_paste: bool,
 }
 
 impl Arrangement {
@@ -57,8 +59,9 @@ pub fn arrange(
     let doubtful_from = |source: &LogSource| {
         source.unconfirmed_from.filter(|_| parsed.system.names_writer_at_startup && is_sole && sources.len() == 1)
     };
-    let is_short = hints.len() <= MAX_EXCERPT_LINES;
-    let has_paragraphs = |source: &LogSource| is_short && source.writers.len() > 1 && !blank_lines.is_empty();
+    let may_be_paste = hints.len() <= MAX_PASTE_LINES && !blank_lines.is_empty() && !parsed.system.is_complete;
+    let has_paragraphs =
+        |source: &LogSource| may_be_paste && (source.writers.len() > 1 || is_sole && !source.has_prefix);
     let is_suspect = |source| may_need_arranging(source) || has_paragraphs(source) || doubtful_from(source).is_some();
     if !sources.iter().any(is_suspect) {
         return None;
@@ -93,7 +96,11 @@ pub fn arrange(
         has_shuffled |= is_shuffled;
         // The events of a trace all use one clock.
         let is_trace = parsed.system.is_complete;
-        let mut starts = if is_trace {
+        let pasted_logs = if is_shuffled { None } else { find_paragraph_logs(&lines) };
+        let is_paste = pasted_logs.is_some();
+        let mut starts = if let Some(starts) = pasted_logs {
+            starts
+        } else if is_trace {
             vec![0]
         } else {
             find_log_starts(&lines, is_sole, max_gap, parsed.system.has_anonymous_lines)
@@ -105,10 +112,10 @@ pub fn arrange(
         for (number, &start) in starts.iter().enumerate() {
             let end = starts.get(number + 1).copied().unwrap_or(lines.len());
             // One of several files is one member's log, unless it names another writer.
-            let is_whole = is_trace || is_shuffled || !is_sole && starts.len() == 1;
+            let is_whole = is_trace || is_paste || is_shuffled || !is_sole && starts.len() == 1;
             let mut own =
                 if is_whole { start..end } else { attributable_lines(&lines, start..end, rarely_names_writer) };
-            if let Some(from) = doubtful_from(source).filter(|&index| !is_reversed && index > own.start) {
+            if let Some(from) = doubtful_from(source).filter(|&index| !is_reversed && !is_paste && index > own.start) {
                 own.end = own.end.min(from);
             }
             let ranges = [(start..own.start, true), (own.clone(), false), (own.end..end, true)];
@@ -121,7 +128,7 @@ pub fn arrange(
                 is_changed |= range.start > 0 || !order.is_sorted();
                 order.iter_mut().for_each(|index| *index = positions[range.start + *index as usize]);
                 let part = (starts.len() > 1).then_some(number + 1);
-                logs.push((Stretch { start: 0, label: source.label.clone(), part, is_unattributed }, order));
+                logs.push((Stretch { start: 0, label: source.label.clone(), part, is_unattributed, is_paste }, order));
             }
         }
     }
@@ -149,10 +156,12 @@ pub fn arrange(
 
 /// Marks the `lines` that follow an empty line, unless the whole text is double-spaced.
 fn mark_paragraphs(lines: &mut [OrderClue], positions: &[u32], blank_lines: &[u32]) {
-    let follows_blank =
-        |&index: &usize| blank_lines.iter().any(|at| (positions[index - 1]..positions[index]).contains(at));
+    let follows_blank = |&index: &usize| {
+        blank_lines.iter().any(|at| (positions[index - 1]..positions[index]).contains(at))
+            && !blank_lines.contains(&positions[index])
+    };
     let starts: Vec<usize> = (1..lines.len()).filter(follows_blank).collect();
-    if 3 * starts.len() <= lines.len() {
+    if 2 * starts.len() < lines.len() {
         starts.into_iter().for_each(|index| lines[index].starts_paragraph = true);
     }
 }

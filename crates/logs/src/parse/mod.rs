@@ -35,7 +35,7 @@ pub use related::{RelatedEvent, RelatedKind};
 pub(crate) use selection::{ParsedInput, Selection, find_group};
 pub(crate) use simulation_profiles::{DurableState, SimulationProfile};
 pub(crate) use source::{LogSource, Position};
-pub(crate) use symptoms::{Epochs, Failure, Notice, Operation, StallKind, Symptom, SymptomKind};
+pub(crate) use symptoms::{Epochs, Failure, Ineligibility, Notice, Operation, StallKind, Symptom, SymptomKind};
 pub(crate) use system::System;
 pub(crate) use systems::checks::{self, Advice, CheckEntry};
 pub(crate) use systems::examples;

@@ -146,6 +146,8 @@ pub struct LogSource {
     pub anonymous_win: Option<(LogTime, Option<u64>)>,
     /// The election timeout or lease duration, if the log states it.
     pub timeout: Option<LogTime>,
+    /// The default timeout of the product that embeds the Raft library, if it differs from the library's.
+    pub product_timeout: Option<LogTime>,
     /// Set when the member times out or loses its leader, so that a later line can tell a failover from a handover.
     pub timed_out: bool,
     /// When a connection closed or a database stopped, kept until a later line shows what that meant.

@@ -17,7 +17,7 @@ use crate::input_problems::{InputError, LineProblem};
 use crate::line_ref::{LineRef, LineSet};
 use crate::parse::Quirk;
 use crate::progress::Progress;
-use crate::split::{FileGroup, LinePlace, LogLine, is_omission, normalize_text};
+use crate::split::{FileGroup, LinePlace, LogLine, is_omission, is_separator, normalize_text};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many invalid lines are described. The rest are only counted.
@@ -58,7 +58,7 @@ struct Pass<'p> {
     attributions: &'p [Attribution],
     /// One entry for each line read so far.
     hints: Vec<Option<WriterHints>>,
-    /// The positions of the empty lines in `hints`.
+    /// The positions of the empty lines and other separators in `hints`.
     blank_lines: Vec<u32>,
     sources: BTreeMap<SourceKey, usize>,
     /// The key of the latest line that had a source.
@@ -172,7 +172,9 @@ impl SystemReader {
                 progress.count_line(bytes);
             }
             let hints = if bytes.is_empty() { None } else { self.read_line(&mut pass, scope, place, bytes) };
-            pass.blank_lines.extend(bytes.is_empty().then_some(pass.hints.len() as u32));
+            if is_separator(bytes) {
+                pass.blank_lines.push(pass.hints.len() as u32);
+            }
             pass.hints.push(hints);
         })?;
         Ok(pass)
@@ -293,7 +295,7 @@ impl Pass<'_> {
         let label = label.unwrap_or(&self.log.label);
         let index = parsed.add_source(self.log.file, label, line, attribution);
         if let Some(part) = stretch.and_then(|stretch| stretch.part) {
-            parsed.sources[index].is_part = true;
+            parsed.sources[index].is_part = stretch.is_some_and(|stretch| !stretch.is_paste);
             // This names the member if nothing else does.
             let name = format!("{}#{part}", label.trim_start_matches('-'));
             parsed.sources[index].process.get_or_insert((String::new(), name));

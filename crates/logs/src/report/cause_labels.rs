@@ -1,6 +1,6 @@
 //! The short names of causes and connection errors.
 
-use crate::parse::Failure;
+use crate::parse::{Failure, Ineligibility};
 use conclave_text::t;
 
 pub(super) fn cause_label(id: &str) -> &'static str {
@@ -57,5 +57,22 @@ pub(super) fn error_label(failure: Failure) -> &'static str {
         Failure::Timeout => t!("diagnosis-error-timeout"),
         Failure::Throttled => t!("diagnosis-error-throttled"),
         Failure::Local | Failure::Unclassified | Failure::Unspecified => t!("diagnosis-error-unspecified"),
+    }
+}
+
+/// The sentence for `reason`. `names` are the replicas, or the peers that they deferred to.
+pub(super) fn describe_ineligibility(reason: Ineligibility, names: &str) -> String {
+    match reason {
+        Ineligibility::Lag => t!("diagnosis-ineligible-lag", names),
+        Ineligibility::OldTimeline => t!("diagnosis-ineligible-old-timeline", names),
+        Ineligibility::UnknownTimeline => t!("diagnosis-ineligible-unknown-timeline", names),
+        Ineligibility::Disconnected => t!("diagnosis-ineligible-disconnected", names),
+        Ineligibility::NoGoodReplica => t!("diagnosis-ineligible-all", names),
+        Ineligibility::Tagged => t!("diagnosis-ineligible-tagged", names),
+        Ineligibility::Watchdog => t!("diagnosis-ineligible-watchdog", names),
+        Ineligibility::PrePromote => t!("diagnosis-ineligible-pre-promote", names),
+        Ineligibility::PrimaryAlive => t!("diagnosis-ineligible-primary-alive", names),
+        Ineligibility::PeerAhead => t!("diagnosis-ineligible-peer-ahead", names),
+        Ineligibility::PeerPreferred => t!("diagnosis-ineligible-peer-preferred", names),
     }
 }

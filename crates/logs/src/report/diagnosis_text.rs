@@ -1,6 +1,6 @@
 //! The sentences of a diagnosis: the cause, its evidence, what to check and which log is missing.
 
-use super::cause_labels::cause_label;
+use super::cause_labels::{cause_label, describe_ineligibility};
 use super::diagnosis::is_about_end;
 use super::reporter::Reporter;
 use super::sentinel_failovers::is_agreed_mark;
@@ -89,7 +89,14 @@ impl Reporter<'_> {
                     evidence,
                 ]
             }
-            Incident::ContactLoss { .. } => self.describe_contact_loss(finding).into_iter().flatten().collect(),
+            Incident::ContactLoss { .. } => {
+                let [lost, restored] = self.describe_contact_loss(finding).unwrap_or_default();
+                if finding.cause == Cause::LostContact {
+                    vec![lost, restored]
+                } else {
+                    vec![lost, t!("diagnosis-likely-cause", cause), evidence, restored]
+                }
+            }
             Incident::Election => vec![t!("diagnosis-election", cause, who, role, at), evidence],
             Incident::FailoverRequest => vec![t!("diagnosis-manual-failover", at), evidence],
             &Incident::ReportedLoss { leader } => {
@@ -128,28 +135,12 @@ impl Reporter<'_> {
             // The sentinel had won its election by the time it gave up.
             Incident::FailedElections { .. }
                 if self.log.system.has_sentinels
-                    && matches!(finding.cause, Cause::IneligibleReplica | Cause::PromotionTimedOut) =>
+                    && matches!(finding.cause, Cause::IneligibleReplicas(_) | Cause::PromotionTimedOut) =>
             {
                 vec![t!("diagnosis-failover-aborted").into(), t!("diagnosis-likely-cause", cause), evidence]
             }
             Incident::FailedElections { attempts, until } => {
-                let since = if let Attempts::Terms(..) = attempts { finding.at } else { self.log.first };
-                let headline = match until {
-                    _ if matches!(finding.cause, Cause::StoreUnreachable(_)) => t!("diagnosis-store-failed", who, at),
-                    Some(until) if self.log.system.has_sentinels => {
-                        t!("diagnosis-no-failover-until", at, until = self.format_time(*until))
-                    }
-                    None if self.log.system.has_sentinels => t!("diagnosis-no-failover", at),
-                    Some(until) => t!("diagnosis-no-leader-until", role, at, until = self.format_time(*until)),
-                    None if self.log.last - since < SECOND => t!("diagnosis-no-leader-at-end", role, at),
-                    None => t!("diagnosis-no-leader", role, at),
-                };
-                let cause = if is_unknown { String::new() } else { t!("diagnosis-likely-cause", cause) };
-                let doubt = if self.may_be_minority(finding) {
-                    t!("diagnosis-minority-view", who, role)
-                } else {
-                    String::new()
-                };
+                let [headline, cause, doubt] = self.describe_election_failure(finding, attempts, *until, cause);
                 vec![headline, cause, self.describe_attempts(finding, attempts), evidence, doubt]
             }
         };
@@ -268,6 +259,11 @@ impl Reporter<'_> {
             Cause::Stall(stall) => self.describe_stall(stall),
             Cause::Trigger(trigger) => self.describe_trigger(trigger, finding.member),
             Cause::Connections { member, failures } => self.describe_failures(*member, failures, &finding.lines),
+            &Cause::BrokenLink { follower, leader, outbound, inbound } => {
+                let describe =
+                    |(from, failure, to)| self.describe_failures(from, &[(failure, Some(to))], &finding.lines);
+                [(follower, outbound, leader), (leader, inbound, follower)].map(describe).join(" ")
+            }
             &Cause::ManualFailover(Some((promoted, at))) => {
                 t!("diagnosis-failover-completed", who = self.name(promoted), at = self.format_time(at))
             }
@@ -276,6 +272,9 @@ impl Reporter<'_> {
                 silence if self.rules_out_pause(finding) => silence,
                 silence => format!("{silence} {}", t!("diagnosis-quorum-pause")),
             },
+            Cause::LostQuorum { down } if 2 * down.len() < self.log.voter_count(finding.at) => {
+                t!("diagnosis-members-down-partial", who, names = self.list(down.clone()))
+            }
             Cause::LostQuorum { down } => {
                 t!("diagnosis-members-down", names = self.list(down.clone()), count = down.len())
             }
@@ -338,7 +337,12 @@ impl Reporter<'_> {
                 attempts.into_iter().chain([rejection]).chain(silence).collect::<Vec<_>>().join(" ")
             }
             Cause::Stated(stated) => self.describe_stated(stated),
-            Cause::IneligibleReplica => t!("diagnosis-ineligible", who),
+            Cause::IneligibleReplicas(replicas) => {
+                let groups = replicas.chunk_by(|one, other| one.0 == other.0);
+                let sentences =
+                    groups.map(|group| describe_ineligibility(group[0].0, &self.list(group.iter().map(|&(_, id)| id))));
+                sentences.collect::<Vec<_>>().join(" ")
+            }
             Cause::ZxidRollover => t!("diagnosis-zxid-rollover").into(),
             Cause::Unresponsive => self.describe_possible_faults(finding),
             Cause::FellSilent(silence) => self.explain_silence(finding, silence),

@@ -5,7 +5,7 @@ use super::statement::Statement;
 use crate::analyze::SLACK;
 use crate::diagnose::{Cause, Finding, Incident};
 use crate::line_ref::LineRef;
-use crate::parse::{Failure, MemberId, SymptomKind};
+use crate::parse::{Failure, MemberId, Notice, SymptomKind};
 use crate::time::{LogTime, SECOND};
 use std::collections::BTreeMap;
 
@@ -37,6 +37,7 @@ impl Reporter<'_> {
     /// Quotes the local and unknown connection errors of the member in `finding`, if they may bear on its cause.
     pub(super) fn quote_inconclusive_errors(&self, finding: &Finding) -> Option<Statement> {
         let explained = match &finding.cause {
+            _ if matches!(finding.notice(), Some(Notice::FollowerUnreachable(_))) => return None,
             Cause::Connections { failures, .. } => failures.as_slice(),
             Cause::LostQuorum { down } if down.is_empty() => &[],
             Cause::Unknown | Cause::VotesUnanswered { .. } => &[],

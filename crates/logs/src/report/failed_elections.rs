@@ -3,7 +3,7 @@
 use super::reporter::Reporter;
 use super::statement::Statement;
 use crate::analyze::{SLACK, TRANSITION_WINDOW, Tenure};
-use crate::diagnose::{Attempts, Finding, Incident};
+use crate::diagnose::{Attempts, Cause, Finding, affected_minority};
 use crate::parse::{LeaderKind, LogEvent, LogEventKind, MemberId, SymptomKind};
 use crate::time::{LogTime, SECOND};
 use conclave_text::messages::log_report;
@@ -56,19 +56,45 @@ impl Reporter<'_> {
         Some(Statement::new(text, [first, last].into_iter().chain(&failed).take(5).map(|event| event.line)))
     }
 
-    /// Whether the failed elections in `finding` are those of one member that may only have been cut off from a working cluster.
-    pub(super) fn may_be_minority(&self, finding: &Finding) -> bool {
-        let Incident::FailedElections { attempts, until } = &finding.incident else { return false };
-        let shows_other = |event: &LogEvent| match event.kind {
-            LogEventKind::Voted { candidate, .. } => [event.member, candidate] != [finding.member; 2],
-            LogEventKind::BecameCandidate { .. } => event.member != finding.member,
-            _ => false,
+    /// The sentences on who had no leader and when, on the `cause`, and on what the logs leave open about the others.
+    pub(super) fn describe_election_failure(
+        &self,
+        finding: &Finding,
+        attempts: &Attempts,
+        until: Option<LogTime>,
+        cause: &str,
+    ) -> [String; 3] {
+        let role = self.vocab.leader;
+        let at = self.format_incident_time(finding.at, false);
+        let minority = affected_minority(self.log, &self.outages, finding).unwrap_or_default();
+        let count = minority.len();
+        let is_partial = count > 0;
+        let names = self.list(minority);
+        let cause = match finding.cause {
+            Cause::Unknown => String::new(),
+            _ if is_partial && finding.id() == "no_eligible_replica" => {
+                t!("diagnosis-likely-cause", cause = t!("diagnosis-cause-ineligible-replica"))
+            }
+            _ => t!("diagnosis-likely-cause", cause),
         };
-        let events = self.log.events_between(finding.at, until.map_or(LogTime::MAX, |until| until - SLACK));
-        self.log.system.uses_quorum
-            && matches!(finding.id(), "no_leader" | "unreachable_peers" | "dns")
-            && !matches!(attempts, Attempts::RivalLeaders(_) | Attempts::Witnessed { .. })
-            && !events.iter().any(shows_other)
+        if matches!(finding.cause, Cause::StoreUnreachable(_)) {
+            return [t!("diagnosis-store-failed", who = self.name(finding.member), at), cause, String::new()];
+        }
+        let has_sentinels = self.log.system.has_sentinels;
+        let since = if let Attempts::Terms(..) = attempts { finding.at } else { self.log.first };
+        let period = match until {
+            Some(until) => t!("diagnosis-period", at, until = self.format_time(until)),
+            None => t!("diagnosis-period-open", at),
+        };
+        let headline = match (has_sentinels, is_partial) {
+            (true, true) => t!("diagnosis-no-failover-seen", names, count, period),
+            (true, false) => t!("diagnosis-no-failover", period),
+            _ if until.is_none() && self.log.last - since < SECOND => t!("diagnosis-no-leader-at-end", role, at),
+            (false, true) => t!("diagnosis-no-leader-seen", names, count, role, period),
+            (false, false) => t!("diagnosis-no-leader", role, period),
+        };
+        let doubt = if is_partial { t!("diagnosis-minority-view", names, count, role) } else { String::new() };
+        [headline, cause, doubt]
     }
 
     /// Amends or replaces `text`, which calls the candidacies in `attempts` unsuccessful, if the logs end too soon to tell.
@@ -104,7 +130,7 @@ impl Reporter<'_> {
         self.symptoms_since(candidacy.at).take_while(|(event, _)| event.at <= until).any(|(event, symptom)| {
             event.member == candidacy.member
                 && (event.at, event.line) > (candidacy.at, candidacy.line)
-                && matches!(symptom.kind, ElectionFailed | IneligibleReplica | PromotionTimedOut)
+                && matches!(symptom.kind, ElectionFailed | IneligibleReplica(_) | PromotionTimedOut)
         })
     }
 

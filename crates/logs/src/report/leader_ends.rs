@@ -149,6 +149,13 @@ impl Reporter<'_> {
                     (_, back) => log_report::connections_lost(&at, name, back, self.log.has_log(tenure.leader)),
                 }
             }
+            // A deposed leader stops sending heartbeats too.
+            EndCause::Silent { .. }
+                if let Some(finding) = self.explanation(tenure)
+                    && matches!(finding.cause, Cause::HigherTerm { .. }) =>
+            {
+                self.describe_explained_end(finding, &at)
+            }
             EndCause::Silent { resumed_at } => {
                 let resumed_at =
                     resumed_at.filter(|&back_at| self.log.omission_at(tenure.leader, back_at - 1).is_none());
@@ -157,7 +164,8 @@ impl Reporter<'_> {
                 log_report::unresponsive(&at, name, format_time(resumed_at).as_deref(), is_noticed, may_have_restarted)
             }
             EndCause::LostQuorum { missing, is_logged } => {
-                let were_down = self.outages_at(&missing, until).all(|outage| outage.is_confirmed);
+                let were_down =
+                    self.outages_at(&missing, until).filter(|outage| outage.is_confirmed).count() >= missing.len();
                 let is_open = self.explanation(tenure).is_none_or(|finding| finding.id() == "lost_quorum");
                 let none_stopped = is_open && missing.is_empty() && !self.is_excerpt && self.log.members.len() > 2;
                 log_report::lost_quorum(&at, name, is_logged)

@@ -22,6 +22,7 @@ impl Reporter<'_> {
             _ if matches!(finding.incident, Incident::SharedLoss(_)) => {
                 self.request_unnamed(t!("diagnosis-missing-former-leader"))
             }
+            Cause::BrokenLink { .. } => return None,
             _ if let Incident::ReportedLoss { leader } = finding.incident => {
                 self.request_log(leader, t!("diagnosis-missing-leader", who = self.name(leader)))
             }
@@ -127,6 +128,7 @@ pub(super) fn name_check(advice: Advice, names: &str) -> String {
         Advice::Promotion => t!("diagnosis-check-promotion", names),
         Advice::Permissions => t!("diagnosis-check-permissions", names),
         Advice::Credentials => t!("diagnosis-check-credentials", names),
+        Advice::Rewind => t!("diagnosis-check-rewind", names),
         Advice::Seal => t!("diagnosis-check-seal", names),
         Advice::Partitions => t!("diagnosis-check-partitions", names),
         Advice::Addresses => t!("diagnosis-check-addresses", names),

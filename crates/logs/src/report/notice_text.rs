@@ -1,11 +1,13 @@
 //! The sentences for the conditions that members state outright.
 
+use super::cause_labels::describe_ineligibility;
 use super::reporter::Reporter;
 use super::time_format::format_duration;
 use crate::analyze::{SLACK, TRANSITION_WINDOW};
 use crate::diagnose::Stated;
 use crate::parse::{Failure, LogEventKind, Notice, Operation, Quirk, StepDownReason};
 use conclave_text::t;
+use std::collections::BTreeSet;
 
 impl Reporter<'_> {
     /// Says what the member stated and when, and what that means.
@@ -43,6 +45,8 @@ impl Reporter<'_> {
                     "diagnosis-notice-follower-unreachable",
                     who,
                     names,
+                    count = stated.peers.len(),
+                    is_recovered = stated.recovered_at.is_some(),
                     at,
                     error = self.describe_error(failure, &stated.lines)
                 )
@@ -85,7 +89,17 @@ impl Reporter<'_> {
             Notice::BindFailed => t!("diagnosis-notice-bind-failed", who, when),
             Notice::NoCallback => t!("diagnosis-notice-no-callback", who, names),
             Notice::NotHealthiest => t!("diagnosis-notice-not-healthiest", who, when),
-            Notice::PromotionBarred => t!("diagnosis-notice-promotion-barred", who, when),
+            Notice::PromotionBarred(reason) => {
+                let alike = self.findings.iter().filter(|finding| finding.notice() == Some(stated.notice));
+                let replicas: BTreeSet<_> = alike.map(|finding| finding.member).chain([stated.member]).collect();
+                let reason =
+                    describe_ineligibility(reason, &if names.is_empty() { self.list(replicas) } else { names });
+                t!("diagnosis-notice-promotion-barred", who, when, reason)
+            }
+            Notice::Diverged => t!("diagnosis-notice-diverged", who, when),
+            Notice::PromotedDiverged => {
+                t!("diagnosis-notice-promoted-diverged", who, at, names, is_named = !names.is_empty())
+            }
             Notice::LockLost => t!("diagnosis-notice-lock-lost", who),
             Notice::DatabaseFailed => t!("diagnosis-notice-database-failed", who, at),
             Notice::RenewalCanceled => t!("diagnosis-notice-renewal-canceled", who),
@@ -165,7 +179,9 @@ impl Reporter<'_> {
         if let Some(at) = stated.recovered_at {
             let at = self.format_time(at);
             let recovery = match stated.notice {
-                Notice::StoreFailed(_) | Notice::SentinelDown => t!("diagnosis-peer-reached", at),
+                Notice::FollowerUnreachable(_) | Notice::StoreFailed(_) | Notice::SentinelDown => {
+                    t!("diagnosis-peer-reached", at)
+                }
                 _ => t!("diagnosis-recovered", role = self.vocab.leader, at),
             };
             return format!("{text} {recovery}");
@@ -236,7 +252,9 @@ impl Reporter<'_> {
             Notice::RenewalFailed | Notice::StoreFailed(_) => t!("diagnosis-missing-store", store = self.vocab.store),
             Notice::LockLost | Notice::RenewalCanceled => t!("diagnosis-missing-context", who),
             Notice::DatabaseFailed | Notice::DatabaseRestarted => t!("diagnosis-missing-database", who),
-            Notice::NotVoter | Notice::Removed | Notice::BindFailed | Notice::PromotionBarred => return None,
+            Notice::NotVoter | Notice::Removed | Notice::BindFailed => return None,
+            Notice::PromotionBarred(_) if stated.peers.is_empty() => return None,
+            Notice::Diverged | Notice::PromotedDiverged => return None,
             Notice::Demoted | Notice::LockReleased => t!("diagnosis-missing-context", who),
             Notice::DataUnreadable | Notice::StepDownRequested => return None,
             Notice::Failsafe | Notice::UnattributedStoreFailure(_) => {

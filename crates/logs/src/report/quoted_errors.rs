@@ -72,9 +72,19 @@ impl Reporter<'_> {
     /// Quotes the member's own error, if the cause in `finding` doesn't say what went wrong.
     pub(super) fn quote_own_error(&self, finding: &Finding) -> Option<Statement> {
         let line = match (&finding.cause, &finding.incident) {
+            _ if finding.notice() == Some(Notice::SwitchoverRefused) => {
+                let mut recent =
+                    self.symptoms_since(finding.at - SLACK).take_while(|(event, _)| event.at <= finding.at);
+                let reason = recent.find(|(event, symptom)| {
+                    event.member == finding.member && symptom.kind == SymptomKind::TargetRejected
+                });
+                reason.map(|(event, _)| event.line)
+            }
             (Cause::Stated(stated), _) | (Cause::Unknown, Incident::Stated(stated)) => {
-                let has_reason =
-                    matches!(stated.notice, Notice::SetupFailed | Notice::VotesDenied | Notice::StorageFailed);
+                let has_reason = matches!(
+                    stated.notice,
+                    Notice::SetupFailed | Notice::VotesDenied | Notice::StorageFailed | Notice::DatabaseFailed
+                );
                 stated.lines.first().copied().filter(|_| has_reason)
             }
             (Cause::FatalError, _) => {

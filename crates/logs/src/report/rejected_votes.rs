@@ -2,7 +2,7 @@
 
 use super::reporter::Reporter;
 use super::statement::Statement;
-use crate::diagnose::{Attempts, Finding, Incident};
+use crate::diagnose::{Attempts, Cause, Finding, Incident};
 use crate::parse::{LogEventKind, RefusalReason, SymptomKind};
 use conclave_text::t;
 use std::collections::BTreeMap;
@@ -32,6 +32,10 @@ impl Reporter<'_> {
                 rejections.entry(voter).or_insert(event.line);
                 last_term = term;
             }
+        }
+        // A voter that was unreachable answers the delayed requests once the partition heals.
+        if let Cause::Connections { failures, .. } = &finding.cause {
+            rejections.retain(|&voter, _| failures.iter().all(|&(_, peer)| peer != Some(voter)));
         }
         let (names, count) = (self.list(rejections.keys().copied()), rejections.len());
         let mut statement = Statement::new(t!("diagnosis-votes-rejected", names, count), rejections.into_values());

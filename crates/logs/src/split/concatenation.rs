@@ -335,7 +335,7 @@ fn starts_over(lines: &[OrderClue], index: usize) -> bool {
 }
 
 /// Whether the last PID in `before` is the first one in `after`, and too high to be a coincidence.
-fn is_same_process(before: &[OrderClue], after: &[OrderClue]) -> bool {
+pub(super) fn is_same_process(before: &[OrderClue], after: &[OrderClue]) -> bool {
     let pids = before.iter().rev().find_map(|line| line.pid).zip(after.iter().find_map(|line| line.pid));
     pids.is_some_and(|(pid, other)| pid == other && pid.get() > MAX_CONTAINER_PID)
 }

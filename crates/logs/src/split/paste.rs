@@ -9,7 +9,7 @@ use crate::input_problems::InputError;
 use crate::time::LogTime;
 use std::collections::BTreeSet;
 
-const MAX_PASTE_LINES: usize = 2000;
+pub const MAX_PASTE_LINES: usize = 2000;
 const MAX_PASTE_BYTES: u64 = 512 << 10;
 
 /// Widths that terminals often have.

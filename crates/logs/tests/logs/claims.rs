@@ -94,7 +94,7 @@ fn time_that_no_line_has_is_marked_as_an_estimate() {
 #[test]
 fn repeated_lack_of_a_meta_leader_means_failed_elections() {
     let log = one_log(nats_log(&[("10:00:00.000", NO_META_LEADER), ("10:00:21.000", NO_META_LEADER)]));
-    assert_report(&log, &["no meta leader could be elected"], &["lost leadership"]);
+    assert_report(&log, &["a was without a meta leader"], &["lost leadership"]);
 }
 
 #[test]

@@ -86,7 +86,7 @@ fn every_aborted_sentinel_failover_counts() {
             ("10:00:30", abort),
         ],
     );
-    assert_report(&log, &["no failover succeeded from 10:00:00.250", "epochs 4 to 5"], &["could be elected"]);
+    assert_report(&log, &["saw no successful failover from 10:00:00.250", "epochs 4 to 5"], &["could be elected"]);
     assert!(missing_log(&log).contains("the other sentinels"));
 }
 

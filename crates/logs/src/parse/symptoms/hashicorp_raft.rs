@@ -3,15 +3,19 @@
 
 use super::failure::Failure;
 use super::notice::Notice;
-use super::symptom::SymptomKind;
+use super::symptom::{Symptom, SymptomKind};
+use crate::parse::LogEventKind;
 use crate::parse::context::ParseContext;
 use crate::parse::patterns::{Pattern, ignore, on};
 use crate::parse::systems::hashicorp_raft::agent::{gossip_name, lacks_raft_lines};
 use crate::parse::systems::hashicorp_raft::servers::address_field;
 use crate::parse::template::Captures;
 use crate::strings::{contains, split_around};
+use crate::time::{LogTime, SECOND};
 use serde_json::Value;
 
+/// Gossip declares a member failed after a probe of 1 s and a suspicion of at least 4 s (memberlist, `DefaultLANConfig`).
+const GOSSIP_DELAY: LogTime = 5 * SECOND;
 const SERVER: &str = "{Voter n2 192.0.2.12:8300}";
 const NO_LEADER: &[(&str, &str)] = &[("error", "No cluster leader")];
 const STORAGE_ERROR: &[(&str, &str)] = &[("error", "Unexpected response code: 500")];
@@ -95,6 +99,15 @@ pub const PATTERNS: &[Pattern] = &[
             cx.emit_symptom(SymptomKind::PeerLeft, peer);
         }
     }),
+    on("EventMemberFailed: {} ", "EventMemberFailed: n2 192.0.2.12", emit_peer_failed),
+    on("Marking {} as failed", "Marking n2 as failed, suspect timeout reached", emit_peer_failed),
+    on("EventMemberJoin: {} ", "EventMemberJoin: n2 192.0.2.12", |cx, [name, ..]| {
+        // A server also logs its own join, and those of all clients.
+        let is_failure = |kind| matches!(kind, LogEventKind::Symptom(other) if other.kind == SymptomKind::PeerFailed);
+        if let peer @ Some(_) = gossip_name(cx, name).filter(|_| cx.emitted_within(30 * SECOND, is_failure)) {
+            cx.emit_symptom(SymptomKind::PeerRecovered, peer);
+        }
+    }),
     on("failed to establish leadership", "failed to establish leadership", |cx, _| {
         // The setup also fails if another server has been elected in the meantime.
         if !is_raft_error(cx) {
@@ -119,6 +132,13 @@ pub const PATTERNS: &[Pattern] = &[
     on("failed to dequeue evaluation", "failed to dequeue evaluation", emit_no_leader).with_fields(NO_LEADER),
     on("..No cluster leader", "Request GET /v1/kv/a, error: No cluster leader", emit_no_leader),
 ];
+
+fn emit_peer_failed(cx: &mut ParseContext, [name, ..]: Captures) {
+    if let Some(name) = gossip_name(cx, name) {
+        let peer = Some(cx.names.intern(name));
+        cx.emit(LogEventKind::Symptom(Symptom { kind: SymptomKind::PeerFailed, peer, duration: Some(GOSSIP_DELAY) }));
+    }
+}
 
 fn emit_about_candidate(cx: &mut ParseContext, notice: Notice) {
     if let Some(peer) = address_field(cx, "from").or_else(|| address_field(cx, "candidate")) {

@@ -1,7 +1,7 @@
 //! The symptoms of the systems whose leader holds a lease in another service: Patroni and Kubernetes controllers.
 
 use super::failure::Failure;
-use super::notice::{Notice, Operation};
+use super::notice::{Ineligibility, Notice, Operation};
 use super::symptom::SymptomKind;
 use crate::parse::context::ParseContext;
 use crate::parse::patterns::{Pattern, on};
@@ -45,7 +45,7 @@ pub const PATRONI: &[Pattern] = &[
     on(
         "My wal position exceeds maximum replication lag",
         "My wal position exceeds maximum replication lag",
-        |cx, _| cx.emit_symptom(SymptomKind::IneligibleReplica, None),
+        |cx, _| cx.emit_symptom(SymptomKind::IneligibleReplica(Ineligibility::Lag), None),
     ),
     on("promoted self to ..by acquiring session lock", "promoted self to leader by acquiring session lock", |cx, _| {
         cx.emit_symptom(SymptomKind::LockAcquired, None)
@@ -78,8 +78,52 @@ pub const PATRONI: &[Pattern] = &[
     )
     .generic(),
     on("My timeline {} is behind last known", "My timeline 4 is behind last known cluster timeline 5", |cx, _| {
-        cx.emit_symptom(SymptomKind::IneligibleReplica, None)
+        cx.emit_symptom(SymptomKind::IneligibleReplica(Ineligibility::OldTimeline), None)
     }),
+    on("Can not figure out my timeline", "Can not figure out my timeline", |cx, _| {
+        cx.emit_symptom(SymptomKind::IneligibleReplica(Ineligibility::UnknownTimeline), None)
+    }),
+    on("Wal position of {} is ahead", "Wal position of pg-b is ahead of my wal position", |cx, [peer, ..]| {
+        emit_deferral(cx, Ineligibility::PeerAhead, peer)
+    }),
+    on("{} ({}) is still alive", "Primary (pg-b) is still alive", |cx, [_, peer, ..]| {
+        emit_deferral(cx, Ineligibility::PrimaryAlive, peer)
+    })
+    .generic(),
+    on(
+        "{} has equally tolerable WAL position",
+        "pg-b has equally tolerable WAL position and priority 2, while this node has priority 1",
+        |cx, [peer, ..]| emit_deferral(cx, Ineligibility::PeerPreferred, peer),
+    ),
+    on(
+        "Member {} exceeds maximum replication lag",
+        "Member pg-b exceeds maximum replication lag",
+        emit_target_rejected,
+    ),
+    on("Member {} is not ", "Member pg-b is not allowed to promote", emit_target_rejected).generic(),
+    on(
+        "Timeline {} of member {} is behind",
+        "Timeline 1 of member pg-b is behind the cluster timeline 2",
+        emit_target_rejected,
+    ),
+    on("pg_rewind exit code=0", "pg_rewind exit code=0", emit_synced),
+    on("replica has been created using", "replica has been created using basebackup", emit_synced),
+    // PostgreSQL writes the next four.
+    on("new target timeline is ", "new target timeline is 2", emit_synced).generic(),
+    on(
+        "new timeline {} forked off",
+        "new timeline 2 forked off current database system timeline 1 before current recovery point 0/5010710",
+        emit_diverged,
+    )
+    .generic(),
+    on("new timeline {} is not a child", "new timeline 3 is not a child of database system timeline 2", emit_diverged)
+        .generic(),
+    on(
+        "requested timeline {} is not a child",
+        "requested timeline 3 is not a child of this server's history",
+        emit_diverged,
+    )
+    .generic(),
     on("Lock owner: None;", "Lock owner: None; I am pg-a", |cx, _| cx.emit_notice(Notice::NoLeader)),
     on("Lock owner: ;", "Lock owner: ; I am pg-a", |cx, _| cx.emit_notice(Notice::NoLeader)),
     on("Lock owner: {}; I am {}", "Lock owner: pg-b; I am pg-b", |cx, [owner, writer, ..]| {
@@ -137,13 +181,13 @@ pub const PATRONI: &[Pattern] = &[
     on(
         "following a different leader because I am not allowed",
         "following a different leader because I am not allowed to promote",
-        |cx, _| cx.emit_notice(Notice::PromotionBarred),
+        |cx, _| cx.emit_notice(Notice::PromotionBarred(Ineligibility::Tagged)),
     ),
     on("Watchdog device is not usable", "Watchdog device is not usable", |cx, _| {
-        cx.emit_notice(Notice::PromotionBarred)
+        cx.emit_notice(Notice::PromotionBarred(Ineligibility::Watchdog))
     }),
     on("Not promoting self because watchdog", "Not promoting self because watchdog could not be activated", |cx, _| {
-        cx.emit_notice(Notice::PromotionBarred)
+        cx.emit_notice(Notice::PromotionBarred(Ineligibility::Watchdog))
     }),
     on(
         "demoting self because I do not have the lock",
@@ -196,7 +240,7 @@ pub const PATRONI: &[Pattern] = &[
     on(
         "Releasing the leader key voluntarily because the pre-promote",
         "Releasing the leader key voluntarily because the pre-promote script failed",
-        |cx, _| cx.emit_notice(Notice::PromotionBarred),
+        |cx, _| cx.emit_notice(Notice::PromotionBarred(Ineligibility::PrePromote)),
     ),
     on("waiting on etcd$", "waiting on etcd", |cx, _| emit_request_failed(cx)),
     on("waiting on consul$", "waiting on consul", |cx, _| emit_request_failed(cx)),
@@ -242,6 +286,22 @@ pub const KUBERNETES: &[Pattern] = &[
 /// A client that shuts down cancels its own requests.
 fn is_canceled(cx: &ParseContext) -> bool {
     contains("context canceled", cx.line.text)
+}
+
+fn emit_deferral(cx: &mut ParseContext, reason: Ineligibility, peer: &str) {
+    cx.emit_symptom(SymptomKind::Notice(Notice::PromotionBarred(reason)), Some(peer));
+}
+
+fn emit_target_rejected(cx: &mut ParseContext, _: Captures) {
+    cx.emit_symptom(SymptomKind::TargetRejected, None);
+}
+
+fn emit_synced(cx: &mut ParseContext, _: Captures) {
+    cx.emit_symptom(SymptomKind::Synced, None);
+}
+
+fn emit_diverged(cx: &mut ParseContext, _: Captures) {
+    cx.emit_notice(Notice::Diverged);
 }
 
 fn emit_renewal_failed(cx: &mut ParseContext) {

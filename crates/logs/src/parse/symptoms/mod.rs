@@ -15,7 +15,7 @@ pub(super) mod redis;
 mod symptom;
 
 pub(crate) use failure::Failure;
-pub(crate) use notice::{Notice, Operation};
+pub(crate) use notice::{Ineligibility, Notice, Operation};
 pub(crate) use recorder::SymptomState;
 pub(crate) use symptom::{Epochs, StallKind, Symptom, SymptomKind};
 

@@ -53,8 +53,12 @@ pub enum Notice {
     NoCallback,
     /// A Patroni replica declined to take the vacant lock.
     NotHealthiest,
-    /// A Patroni replica is barred from promotion by its `nofailover` tag or by a required watchdog.
-    PromotionBarred,
+    /// A Patroni replica leaves the vacant lock to others, because of its own settings or the state of the peer.
+    PromotionBarred(Ineligibility),
+    /// PostgreSQL can't follow the primary, whose timeline forked off before the end of this member's WAL.
+    Diverged,
+    /// A member whose timeline had diverged from that of the peer, its primary, was promoted.
+    PromotedDiverged,
     /// A Patroni primary found that it no longer held the leader lock.
     LockLost,
     /// A Patroni primary gave up the leader lock because PostgreSQL failed.
@@ -162,4 +166,25 @@ pub enum Operation {
     Switchover,
     Demotion,
     Other,
+}
+
+/// The reason that a log gives for not promoting a replica.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Ineligibility {
+    /// The replica is more than `maximum_lag_on_failover` behind.
+    Lag,
+    OldTimeline,
+    UnknownTimeline,
+    /// A Redis Cluster replica lost its master too long ago.
+    Disconnected,
+    /// A sentinel rejected every replica, and doesn't say why.
+    NoGoodReplica,
+    /// The replica has the `nofailover` tag.
+    Tagged,
+    Watchdog,
+    /// The `pre_promote` script failed.
+    PrePromote,
+    PrimaryAlive,
+    PeerAhead,
+    PeerPreferred,
 }

@@ -2,7 +2,7 @@
 //! `replication.c` and `server.c` in Redis 7.4 and Valkey 8.0, and against the output of Redis 8.8 and Valkey 9.1.
 
 use super::failure::Failure;
-use super::notice::Notice;
+use super::notice::{Ineligibility, Notice};
 use super::symptom::{StallKind, SymptomKind};
 use crate::parse::context::ParseContext;
 use crate::parse::patterns::{Pattern, match_pattern, on, parse_number};
@@ -92,12 +92,12 @@ pub const PATTERNS: &[Pattern] = &[
         cx.emit_symptom(SymptomKind::ElectionFailed, None)
     }),
     on("-failover-abort-no-good-slave ", "-failover-abort-no-good-slave master cache 192.0.2.11 6379", |cx, _| {
-        cx.emit_symptom(SymptomKind::IneligibleReplica, None)
+        cx.emit_symptom(SymptomKind::IneligibleReplica(Ineligibility::NoGoodReplica), None)
     }),
     on(
         "Currently unable to failover: Disconnected from ",
         "Currently unable to failover: Disconnected from master for longer than allowed.",
-        |cx, _| cx.emit_symptom(SymptomKind::IneligibleReplica, None),
+        |cx, _| cx.emit_symptom(SymptomKind::IneligibleReplica(Ineligibility::Disconnected), None),
     ),
     on(
         "Currently unable to failover: Failover attempt expired",

@@ -1,7 +1,7 @@
 //! The signs of trouble that a log line can report.
 
 use super::failure::Failure;
-use super::notice::Notice;
+use super::notice::{Ineligibility, Notice};
 use crate::parse::MemberId;
 use crate::time::LogTime;
 
@@ -33,6 +33,8 @@ pub enum SymptomKind {
     VoteUnanswered,
     /// The peer announced that it was leaving the cluster, as it does when it shuts down gracefully.
     PeerLeft,
+    /// Gossip declared the peer failed, or a request couldn't be forwarded to it. The peer may be a client.
+    PeerFailed,
     /// An etcd member was in this term when it gave up on its leader, whose term is therefore no higher.
     LostLeaderIn(u64),
     /// The peer rejected the writer's request for a vote. Holds the term of the writer's last log entry, if it is known.
@@ -56,7 +58,9 @@ pub enum SymptomKind {
     /// An election timed out or was abandoned, or the member reports that there is no leader.
     ElectionFailed,
     /// A failover can't proceed because a replica is disqualified, for example by its replication lag.
-    IneligibleReplica,
+    IneligibleReplica(Ineligibility),
+    /// A Patroni primary says why a replica can't be the target of a switchover.
+    TargetRejected,
     /// A Redis replica scheduled an election at replication offset 0.
     EmptyCandidate,
     /// ZooKeeper ran out of transaction IDs in the current epoch.
@@ -86,7 +90,7 @@ pub enum SymptomKind {
     EpochMismatch(Option<Epochs>),
     /// The peer can be reached again. This clears the earlier symptoms about it.
     PeerRecovered,
-    /// A Redis replica completed a full sync. This clears its earlier failed syncs.
+    /// A replica completed a full sync or a rewind. This clears its earlier failed syncs and its diverged timeline.
     Synced,
     /// The member found a leader that the line does not name. This clears the earlier failed elections.
     LeaderFound,
@@ -106,7 +110,10 @@ impl SymptomKind {
     /// Whether a healthy cluster logs this too, so that it only adds detail to a report.
     pub(crate) fn is_background(self) -> bool {
         matches!(self, SymptomKind::NamedMaster | SymptomKind::Snapshot(_) | SymptomKind::ChannelClosed)
-            || matches!(self, SymptomKind::Reconfigured | SymptomKind::VoterCount(_))
+            || matches!(
+                self,
+                SymptomKind::Reconfigured | SymptomKind::VoterCount(_) | SymptomKind::PeerFailed | SymptomKind::Synced
+            )
     }
 
     /// Why the connection or request that the symptom reports failed.

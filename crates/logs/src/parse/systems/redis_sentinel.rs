@@ -28,6 +28,9 @@ pub const SYSTEM: System = System {
     ..System::new(SystemId::RedisSentinel, score, parse)
 };
 
+/// The default `down-after-milliseconds`, with a margin. A demoted master that is marked down later may have failed again.
+const MAX_DOWN_AFTER: LogTime = 31 * SECOND;
+
 pub const PATTERNS: &[Pattern] = &[
     on("Sentinel ID is {}", "Sentinel ID is a1a1a1a1", |cx, [id, ..]| _ = cx.set_writer(id)),
     on("Sentinel runid is {}", "Sentinel runid is a1a1a1a1", |cx, [id, ..]| _ = cx.set_writer(id)),
@@ -128,11 +131,10 @@ pub const PATTERNS: &[Pattern] = &[
     on(
         "+convert-to-slave slave {} {} {} @",
         "+convert-to-slave slave 10.0.0.1:6379 10.0.0.1 6379 @ cache 10.0.0.2 6379",
-        |cx, [_, host, port, ..]| {
-            let server = intern_address(cx, host, port);
-            cx.source.lost_peers.remove(&server);
-        },
+        reached_replica,
     ),
+    on("-sdown slave {} {} {} ", "-sdown slave 10.0.0.1:6379 10.0.0.1 6379 @ cache 10.0.0.2 6379", reached_replica),
+    on("+reboot slave {} {} {} ", "+reboot slave 10.0.0.1:6379 10.0.0.1 6379 @ cache 10.0.0.2 6379", reached_replica),
     // The servers write the rest.
     on("Ready to accept connections", "Ready to accept connections tcp", ready).generic(),
     on("The server is now ready to accept", "The server is now ready to accept connections on port 6379", ready)
@@ -231,10 +233,17 @@ fn switch_master(cx: &mut ParseContext, old: [&str; 2], new: [&str; 2]) {
     saw_master(cx, new[0], new[1]);
 }
 
+fn reached_replica(cx: &mut ParseContext, [_, host, port, ..]: Captures) {
+    let server = intern_address(cx, host, port);
+    cx.source.lost_peers.remove(&server);
+}
+
 fn lost_replica(cx: &mut ParseContext, [_, host, port, ..]: Captures) {
     let peer = intern_address(cx, host, port);
     // An unresponsive demoted master is marked down again as a replica. The delay reveals the sentinel's timeout.
-    if let Some((at, Some(demoted_at))) = cx.source.lost_peers.remove(&peer) {
+    if let Some((at, Some(demoted_at))) = cx.source.lost_peers.remove(&peer)
+        && cx.at - demoted_at <= MAX_DOWN_AFTER
+    {
         cx.emit_earlier(cx.at - at + cx.at - demoted_at, Kind::LostPeer { peer, closed: false });
     }
     cx.emit(Kind::LostPeer { peer, closed: false });

@@ -103,7 +103,8 @@ fn the_connection_error_decides_why_no_leader_is_elected() {
         };
         let diagnosis = diagnose(&(round(1) + &round(2)));
         assert_eq!(diagnosis["cause"], expected, "{error}");
-        assert_says(&diagnosis["text"], &["no leader could be elected", "terms 1 to 2"]);
+        let scope = if expected == "lost_quorum" { "no leader could be elected" } else { "was without a leader" };
+        assert_says(&diagnosis["text"], &[scope, "terms 1 to 2"]);
     }
 }
 

@@ -4,6 +4,7 @@
 mod advice;
 mod causes;
 mod current_releases;
+mod estimates;
 mod former_leaders;
 mod identities;
 mod incomplete_changes;
@@ -15,9 +16,11 @@ mod nearby_warnings;
 mod notices;
 mod one_sided;
 mod openings;
+mod partitions;
 mod pasted;
 mod patroni;
 mod peer_evidence;
+mod promotions;
 mod quoted_errors;
 mod reported;
 mod restarts;
@@ -43,6 +46,19 @@ use std::fs;
 /// The text of an excerpt in `tests/golden/reported`.
 fn excerpt(name: &str) -> String {
     fs::read_to_string(repo::path(&format!("tests/golden/reported/{name}.log"))).expect("an excerpt")
+}
+
+/// The logs of `members` in a directory of `tests/golden/trials`.
+fn trial(name: &str, members: &[&str]) -> Logs {
+    let read = |file: String| {
+        let text = fs::read_to_string(repo::path(&format!("tests/golden/trials/{name}/{file}"))).expect("a log");
+        (file, text)
+    };
+    members.iter().map(|member| read(format!("{member}.log"))).collect()
+}
+
+fn without_lines(text: &str, phrase: &str) -> String {
+    text.split_inclusive('\n').filter(|line| !line.contains(phrase)).collect()
 }
 
 fn summarize_logs(logs: &Logs) -> Value {

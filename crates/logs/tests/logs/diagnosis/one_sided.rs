@@ -29,7 +29,7 @@ fn vote_requests_show_a_candidate_and_failed_probes_need_no_reason() {
         "10:00:03.1 rafthttp: health check for peer C3 could not connect: <nil>",
     ]));
     assert_eq!(diagnosis["cause"], "unreachable_peers");
-    assert_says(&diagnosis["text"], &["no leader could be elected", "term 8", "may still have had a leader"]);
+    assert_says(&diagnosis["text"], &["was without a leader", "term 8", "may still have had a leader"]);
 }
 
 #[test]
@@ -184,5 +184,7 @@ fn a_leader_that_keeps_failing_to_reach_a_follower_gets_a_diagnosis() {
     assert_says(&diagnosis["checks"][0]["text"], &["vault operator raft list-peers"]);
     assert_eq!(cause(&error(10)), "none");
     let recovery = line(31, "pipelining replication: peer=\"{Voter n2 10.0.0.2:8201}\"");
-    assert_eq!(cause(&(error(10) + &error(30) + &recovery)), "none");
+    let recovered = error(10) + &error(30) + &recovery;
+    assert_says(&diagnose(&recovered)["text"], &["The connection was established at 10:00:31.100"]);
+    assert_eq!(cause(&recovered.replace("i/o timeout", "connection refused")), "none");
 }

@@ -70,7 +70,7 @@ fn etcd_without_a_leader_because_of_certificates() {
     assert_eq!(summary["members"], serde_json::json!([A1, B2, C3]));
     assert_eq!(summary["diagnosis"]["cause"], "tls");
     let certificates = format!("{B2} and {C3} (a certificate has expired or is not yet valid)");
-    assert_says(&summary["diagnosis"]["text"], &["no leader could be elected", "terms 41 to 43", &certificates]);
+    assert_says(&summary["diagnosis"]["text"], &["was without a leader", "terms 41 to 43", &certificates]);
 }
 
 #[test]

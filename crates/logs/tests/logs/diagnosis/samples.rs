@@ -5,7 +5,8 @@ use conclave_logs::SystemId;
 use conclave_logs::samples::{Template, symptom_tables};
 
 /// These patterns only keep a later, shorter one from matching, depend on a neighboring line, or need JSON.
-const IGNORED: [&str; 8] = [
+const IGNORED: [&str; 9] = [
+    "EventMemberJoin: {} ",
     "Exception when following the leader",
     "Cluster is currently down: I am part of a minority partition",
     "request stats$",

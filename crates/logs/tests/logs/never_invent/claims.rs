@@ -87,6 +87,13 @@ impl Claim<'_> {
         parse_time(self.text(name), self.first).expect("a time of day")
     }
 
+    /// The start and the end of the period in the argument. An open period lasts until the logs end.
+    pub fn period(&self, name: &str) -> (f64, f64) {
+        let period = self.nested(name, "diagnosis-period").or_else(|| self.nested(name, "diagnosis-period-open"));
+        let time = |name| parse_time(period?.arguments.get(name)?, self.first);
+        (time("at").expect("a start"), time("until").unwrap_or(self.last))
+    }
+
     pub fn is_approximate(&self, name: &str) -> bool {
         self.nested(name, "report-time-about").is_some()
     }

@@ -15,6 +15,7 @@ mod claims;
 mod excerpt;
 mod fields;
 mod growing_input;
+mod member_subsets;
 mod rules;
 mod selection;
 mod short_excerpts;

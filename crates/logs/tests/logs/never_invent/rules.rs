@@ -86,6 +86,8 @@ pub const RULES: &[Rule] = &[
 
 /// Rules for messages that are rare or never true in the recordings, so that a test run may not exercise them.
 const RARE_RULES: &[Rule] = &[
+    ("diagnosis-no-leader", is_cluster_leaderless),
+    ("diagnosis-no-failover", is_cluster_leaderless),
     ("report-stopped-undated", |claim| restarts(claim, "back")),
     ("report-leader-at-start", |claim| claim.truth.leads(claim.who(), claim.first)),
     ("diagnosis-regained", |claim| is_successor(claim, claim.flag("is_dated"))),
@@ -227,6 +229,17 @@ fn is_shut_down(claim: &Claim) -> bool {
 
 fn restarts(claim: &Claim, time: &str) -> bool {
     claim.truth.restarts(claim.who(), claim.time(time))
+}
+
+/// Whether no leader served through the start of the period. An excerpt may lack the lines about its end.
+fn is_cluster_leaderless(claim: &Claim) -> bool {
+    let (from, until) = claim.period("period");
+    let margin = claim.truth.estimate_tolerance();
+    !claim
+        .truth
+        .leaders
+        .iter()
+        .any(|leader| leader.from() < from - margin && claim.truth.serves_until(leader) > until.min(from + margin))
 }
 
 fn is_gap(claim: &Claim) -> bool {

@@ -5,7 +5,7 @@ use crate::parse::context::ParseContext;
 use crate::parse::mixed_files::LeaderHint;
 use crate::parse::patterns::{Pattern, ignore, match_pattern, on};
 use crate::parse::template::Captures;
-use crate::parse::{LogEventKind as Kind, StepDownReason};
+use crate::parse::{Failure, LogEventKind as Kind, StepDownReason, SymptomKind};
 use crate::split::Level;
 use crate::time::{LogTime, SECOND};
 
@@ -108,6 +108,9 @@ pub fn note_forwarding_failure(cx: &mut ParseContext) {
     {
         let leader = cx.names.intern(leader.rsplit('>').next().unwrap_or(leader));
         cx.add_peer(leader);
+        if matches!(Failure::from_error(cx.line.text), Some(Failure::Refused | Failure::NoRoute | Failure::Timeout)) {
+            cx.emit_peer_symptom(SymptomKind::PeerFailed, Some(leader));
+        }
     }
 }
 

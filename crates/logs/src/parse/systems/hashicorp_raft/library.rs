@@ -16,6 +16,9 @@ use crate::time::{LogTime, SECOND};
 /// heard from the leader in the last second (hashicorp/raft, raft.go, `runFollower`).
 const DEFAULT_TIMEOUT: LogTime = 3 * SECOND / 2;
 
+/// Consul and Vault multiply the library's timeout by 5 (`DefaultRaftMultiplier` in Consul).
+const PRODUCT_TIMEOUT: LogTime = 5 * SECOND;
+
 const PEER: &[(&str, &str)] = &[("peer", "{Voter n2 10.0.0.2:8300}")];
 
 pub const PATTERNS: &[Pattern] = &[
@@ -305,8 +308,16 @@ fn heartbeat_timeout(cx: &mut ParseContext, [quoted, ..]: Captures) {
         cx.add_alias(leader, &id);
     }
     cx.leader_hint = Some(LeaderHint::LeaderTimedOut);
+    // Port 8300 is Consul's, and 8201 is Vault's.
+    if ["agent.server.raft", "storage.raft"].contains(&cx.line.logger)
+        || address.ends_with(":8300")
+        || address.ends_with(":8201")
+    {
+        cx.source.product_timeout = Some(PRODUCT_TIMEOUT);
+    }
     if cx.has_precise_time() {
-        let timeout = cx.source.timeout.map_or(DEFAULT_TIMEOUT, |timeout| 3 * timeout / 2);
+        let timeout =
+            cx.source.timeout.or(cx.source.product_timeout).map_or(DEFAULT_TIMEOUT, |timeout| 3 * timeout / 2);
         cx.emit_earlier(timeout, Kind::LostPeer { peer: leader, closed: false });
         cx.source.lost_peers.insert(leader, (cx.at, None));
     }
