@@ -16,10 +16,11 @@ pub fn affected_minority(log: &ClusterLog, outages: &Outages, finding: &Finding)
         affected.extend(rivals);
     }
     // The election that ends the outage also involves members that had a leader until then.
-    let end = until.map_or(log.last, |until| (until - SLACK).max(finding.at.midpoint(until)));
-    let middle = finding.at.midpoint(end);
-    for event in log.events_between(finding.at, end) {
+    let middle = finding.at.midpoint(until.unwrap_or(log.last));
+    for event in log.events_between(finding.at, middle) {
         let members = match event.kind {
+            // A server that rejoins first receives its peers' old votes.
+            LogEventKind::Voted { .. } if log.system.resends_messages && event.at < finding.at + SLACK => continue,
             // A master that votes leads its own shard.
             LogEventKind::Voted { candidate, .. } if !log.system.is_sharded => [event.member, candidate],
             LogEventKind::RefusedVote { candidate, .. } => [candidate; 2],

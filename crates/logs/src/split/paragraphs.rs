@@ -1,7 +1,7 @@
 //! Splits a paste in which empty lines separate the members' logs.
 
 use super::concatenation::{MAX_SEAMLESS_STEP, is_same_process};
-use super::ordering::{OrderClue, RoleClue};
+use super::ordering::{OrderClue, RoleClue, is_jump, is_stray};
 
 /// An excerpt about a takeover begins shortly before it.
 const MAX_LINES_BEFORE_WIN: usize = 20;
@@ -15,7 +15,9 @@ pub fn find_paragraph_logs(lines: &[OrderClue]) -> Option<Vec<usize>> {
     for paragraph in lines.chunk_by(|_, next| !next.starts_paragraph) {
         let mut writers = paragraph.iter().filter_map(|line| line.writer);
         let writer = writers.next();
-        if writers.any(|other| Some(other) != writer) {
+        // In a plain concatenation, the empty lines are the programs' own, and logs begin between them.
+        let hides_log = (1..paragraph.len()).any(|index| is_jump(paragraph, index) && !is_stray(paragraph, index));
+        if hides_log || writers.any(|other| Some(other) != writer) {
             return None;
         }
         let log = &lines[starts[starts.len() - 1]..position];
