@@ -82,7 +82,7 @@ fn declared_failure(sources: &[LogSource], events: &[LogEvent], report: &LogEven
     let Kind::Symptom(symptom) = report.kind else { return None };
     let peer = symptom.peer?;
     let window = match symptom.kind {
-        SymptomKind::PeerFailed => TRANSITION_WINDOW,
+        SymptomKind::PeerFailed { .. } => TRANSITION_WINDOW,
         SymptomKind::Connection(Failure::Refused | Failure::NoRoute | Failure::Timeout) => {
             sources[report.source].timeout.unwrap_or(MAX_ASSUMED_TIMEOUT).saturating_mul(2)
         }
@@ -99,15 +99,14 @@ fn declared_failure(sources: &[LogSource], events: &[LogEvent], report: &LogEven
     })?;
     let former_leader = match outcome.kind {
         Kind::LostLeader { leader, .. } => leader,
-        Kind::LeaderChanged { .. } if symptom.kind == SymptomKind::PeerFailed => last_named_leader(events, report.at),
+        Kind::LeaderChanged { .. } if matches!(symptom.kind, SymptomKind::PeerFailed { .. }) => {
+            last_named_leader(events, report.at)
+        }
         _ => None,
     };
     let at = report.at - symptom.duration.unwrap_or(0);
-    (former_leader == Some(peer)).then(|| LogEvent {
-        at,
-        kind: Kind::LostPeer { peer, closed: false },
-        ..report.clone()
-    })
+    let closed = symptom.kind == SymptomKind::PeerFailed { is_refused: true };
+    (former_leader == Some(peer)).then(|| LogEvent { at, kind: Kind::LostPeer { peer, closed }, ..report.clone() })
 }
 
 fn last_named_leader(events: &[LogEvent], before: LogTime) -> Option<MemberId> {

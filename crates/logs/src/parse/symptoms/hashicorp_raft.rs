@@ -16,6 +16,7 @@ use serde_json::Value;
 
 /// Gossip declares a member failed after a probe of 1 s and a suspicion of at least 4 s (memberlist, `DefaultLANConfig`).
 const GOSSIP_DELAY: LogTime = 5 * SECOND;
+const GOSSIP_FAILURE: SymptomKind = SymptomKind::PeerFailed { is_refused: false };
 const SERVER: &str = "{Voter n2 192.0.2.12:8300}";
 const NO_LEADER: &[(&str, &str)] = &[("error", "No cluster leader")];
 const STORAGE_ERROR: &[(&str, &str)] = &[("error", "Unexpected response code: 500")];
@@ -103,7 +104,7 @@ pub const PATTERNS: &[Pattern] = &[
     on("Marking {} as failed", "Marking n2 as failed, suspect timeout reached", emit_peer_failed),
     on("EventMemberJoin: {} ", "EventMemberJoin: n2 192.0.2.12", |cx, [name, ..]| {
         // A server also logs its own join, and those of all clients.
-        let is_failure = |kind| matches!(kind, LogEventKind::Symptom(other) if other.kind == SymptomKind::PeerFailed);
+        let is_failure = |kind| matches!(kind, LogEventKind::Symptom(other) if other.kind == GOSSIP_FAILURE);
         if let peer @ Some(_) = gossip_name(cx, name).filter(|_| cx.emitted_within(30 * SECOND, is_failure)) {
             cx.emit_symptom(SymptomKind::PeerRecovered, peer);
         }
@@ -136,7 +137,7 @@ pub const PATTERNS: &[Pattern] = &[
 fn emit_peer_failed(cx: &mut ParseContext, [name, ..]: Captures) {
     if let Some(name) = gossip_name(cx, name) {
         let peer = Some(cx.names.intern(name));
-        cx.emit(LogEventKind::Symptom(Symptom { kind: SymptomKind::PeerFailed, peer, duration: Some(GOSSIP_DELAY) }));
+        cx.emit(LogEventKind::Symptom(Symptom { kind: GOSSIP_FAILURE, peer, duration: Some(GOSSIP_DELAY) }));
     }
 }
 

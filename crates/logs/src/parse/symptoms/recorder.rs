@@ -28,9 +28,10 @@ pub struct SymptomState {
 /// How long after a symptom its repeats add nothing to a diagnosis.
 fn repeat_window(kind: SymptomKind) -> LogTime {
     match kind {
-        SymptomKind::Connection(_) | SymptomKind::Store(_) | SymptomKind::NoContact | SymptomKind::PeerFailed => {
-            5 * SECOND
-        }
+        SymptomKind::Connection(_)
+        | SymptomKind::Store(_)
+        | SymptomKind::NoContact
+        | SymptomKind::PeerFailed { .. } => 5 * SECOND,
         SymptomKind::Stall(_) | SymptomKind::ElectionFailed | SymptomKind::OutOfMemory => SECOND,
         SymptomKind::Notice(Notice::NoCallback) => SECOND / 10,
         SymptomKind::Notice(_) => SECOND,

@@ -34,7 +34,9 @@ pub enum SymptomKind {
     /// The peer announced that it was leaving the cluster, as it does when it shuts down gracefully.
     PeerLeft,
     /// Gossip declared the peer failed, or a request couldn't be forwarded to it. The peer may be a client.
-    PeerFailed,
+    PeerFailed {
+        is_refused: bool,
+    },
     /// An etcd member was in this term when it gave up on its leader, whose term is therefore no higher.
     LostLeaderIn(u64),
     /// The peer rejected the writer's request for a vote. Holds the term of the writer's last log entry, if it is known.
@@ -112,7 +114,10 @@ impl SymptomKind {
         matches!(self, SymptomKind::NamedMaster | SymptomKind::Snapshot(_) | SymptomKind::ChannelClosed)
             || matches!(
                 self,
-                SymptomKind::Reconfigured | SymptomKind::VoterCount(_) | SymptomKind::PeerFailed | SymptomKind::Synced
+                SymptomKind::Reconfigured
+                    | SymptomKind::VoterCount(_)
+                    | SymptomKind::PeerFailed { .. }
+                    | SymptomKind::Synced
             )
     }
 

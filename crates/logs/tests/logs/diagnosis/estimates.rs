@@ -73,5 +73,5 @@ fn an_etcd_leader_fails_before_connections_to_it_do() {
 fn a_consul_leader_fails_before_requests_to_it_do() {
     let error = "failed to get conn: dial tcp <nil>->192.0.2.21:8300: connect: connection refused";
     let text = without_lines(&excerpt("consul-failure-time"), "EventMemberFailed").replace("stream closed", error);
-    assert_says(&diagnose(&text)["text"], &["srv-a lost leadership at about 10:15:20.100"]);
+    assert_says(&diagnose(&text)["text"], &["srv-a lost leadership at about 10:15:20.100", "the leader went down"]);
 }

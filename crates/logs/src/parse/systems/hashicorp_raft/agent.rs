@@ -108,8 +108,10 @@ pub fn note_forwarding_failure(cx: &mut ParseContext) {
     {
         let leader = cx.names.intern(leader.rsplit('>').next().unwrap_or(leader));
         cx.add_peer(leader);
-        if matches!(Failure::from_error(cx.line.text), Some(Failure::Refused | Failure::NoRoute | Failure::Timeout)) {
-            cx.emit_peer_symptom(SymptomKind::PeerFailed, Some(leader));
+        if let Some(failure @ (Failure::Refused | Failure::NoRoute | Failure::Timeout)) =
+            Failure::from_error(cx.line.text)
+        {
+            cx.emit_peer_symptom(SymptomKind::PeerFailed { is_refused: failure == Failure::Refused }, Some(leader));
         }
     }
 }
