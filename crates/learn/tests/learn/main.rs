@@ -36,6 +36,7 @@ mod prediction_questions;
 mod pseudocode;
 mod pseudocode_conditions;
 mod pseudocode_folding;
+mod pseudocode_lease;
 mod pseudocode_runs;
 mod real_systems;
 mod review;

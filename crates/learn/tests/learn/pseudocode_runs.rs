@@ -128,7 +128,7 @@ fn unclean_election() -> Scenario {
 }
 
 /// Lease settings that random faults rarely combine with the failure that they are for.
-fn lease_failovers() -> [Scenario; 12] {
+fn lease_failovers() -> [Scenario; 13] {
     let parse = |fields: &str| {
         let text = format!("{{ algorithm: lease, nodes: 4, network: {{ latency: 10ms }}, {fields} }}");
         conclave_formats::document::parse_scenario(&text).expect("a valid scenario").scenario
@@ -149,6 +149,7 @@ fn lease_failovers() -> [Scenario; 12] {
         script: [{ at: 5s, crash: S1 }, { at: 6s, crash: 2 }, { at: 7s, restart: 2 }]",
         "settings: { preset: patroni }, script: [{ at: 5s, isolate: 2 }, { at: 6s, resign: 1 }]",
         "settings: { preset: patroni }, script: [{ at: 5s, pause: 1 }, { at: 25s, resume: 1 }, { at: 25050ms, timeout_now: 1 }]",
+        "script: [{ at: 1s, timeout_now: leader }, { after: 1ms, resign: leader }]",
         "settings: { lock_delay: 3s }, script: [{ at: 1s, crash: 1 }]",
         "settings: { preset: chubby }, script: [{ at: 4050ms, pause: 1 }, { at: 20s, resume: 1 }]",
     ]

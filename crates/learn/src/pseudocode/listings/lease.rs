@@ -58,6 +58,10 @@ const LINES: &[Line] = &[
     line("on Record(holder, version), unless I lead:")
         .wordings(&[(ROUNDS, "on Record(holder, version):")])
         .when(&[Received("record"), If(|s| !leads(s) || s.configuration().meets(ROUNDS))]),
+    line("  if it answers my pending Get with a version below my copy's: the service lost its data, so replace my copy; observedTime ← now")
+        .rules("L-2")
+        .when(&[If(|s| s.after.number("version") < s.before.number("version"))])
+        .shows(|s| Some(format!("version {} < {}", s.field("version")?, s.before.number("version")?))),
     line("  if it is older than my copy: ignore it").when(&[If(is_outdated)]).routine(),
     line("  if version is above my copy's: keep a copy; observedTime ← now")
         .rules("L-2")
@@ -195,7 +199,7 @@ const LINES: &[Line] = &[
         .rules("L-2")
         .routine_unless(|s| s.before.role().leader == Some(s.me))
         .shows(|s| Some(format!("{}, version {}", holder(s.field("holder")?), s.field("version")?))),
-    line("  if it is older than my copy, or answers an abandoned request: ignore it").when(&[Reason("old_answer")]).routine(),
+    line("  if it answers no pending request, and is not a newer Record: ignore it").when(&[Reason("old_answer")]).routine(),
     line("  if I lead, it is free and I am its lastHolder: Put(holder ← me, version + 1, transitions + 1)")
         .requires(COMPARES_WAL)
         .rules("L-3")
@@ -204,6 +208,10 @@ const LINES: &[Line] = &[
         .wordings(&[(ROUNDS, "if I lead but am not the holder: keep leading and retrying until the deadline"), (COMPARES_WAL, "otherwise, if I lead but am not the holder: stop leading")])
         .rules("L-5")
         .when(&[Reason("another_holds_it tries_until_its_deadline")]),
+    line("  if it answers my release and still names me: release again with its version")
+        .requires(On("release"))
+        .rules("L-6")
+        .when(&[Rule("L-6"), Sent("put")]),
     line("  if I lead and it names me: renew again with its version")
         .rules("L-4")
         .when(&[If(leads), Rule("L-4"), Sent("put")])
@@ -239,7 +247,7 @@ const LINES: &[Line] = &[
         .shows(missed_deadline),
     line("to resign:")
         .wordings(&[(LIFECYCLE, "to resign, provided that a reachable replica can be promoted:")])
-        .when(&[Rule("L-6")]).or(&[Rule("L-17"), Sent("get_status")]),
+        .when(&[Rule("L-6"), Not(&Received("conflict"))]).or(&[Rule("L-17"), Sent("get_status")]),
     line("  stop leading; abandon my unanswered requests")
         .wordings(&[(LIFECYCLE, "stop leading; abandon my unanswered requests; shut down my database")])
         .rules("L-6").when(&[Noted(&[NoteKind::LeaseLost])]),
@@ -269,6 +277,10 @@ const LINES: &[Line] = &[
             s.field("holder") != Some(s.before.process("holder").map_or(0, |node| node.number().into()))
         })
         .shows(|s| Some(format!("{}, version {}", holder(s.field("holder")?), s.field("version")?))),
+    line("  if the holder has changed: send the record to all other nodes once it is on disk")
+        .requires(SERVICE_EXPIRES)
+        .rules("L-9")
+        .when(&[If(|s| s.before.process("holder") != s.after.process("holder"))]),
     line("lease service, when a held lease goes unrenewed for leaseDuration, counted anew after a restart:").requires(SERVICE_EXPIRES).when(&[Rule("L-9")]),
     line("  holder ← none; version += 1; write the record to disk; send it to all")
         .rules("L-9")
