@@ -76,6 +76,12 @@ common-event-waits = { $message } von { $from } wartet in der Queue, weil { $to 
 common-event-lost-dropped = Die Nachricht „{ $name }“ von { $from } an { $to } wird verworfen.
 common-event-lost-receiver_down = Die Nachricht „{ $name }“ von { $from } geht verloren, weil { $to } ausgefallen ist.
 common-event-lost-connection_broke = Die Nachricht „{ $name }“ von { $from } geht verloren, weil die Verbindung abgebrochen ist.
+event-tcp =
+    { $outcome ->
+        [retransmitted] Die TCP-Neuübertragung von { $node } an { $peer } kommt durch, also folgen die wartenden Nachrichten.
+        [retransmission_lost] Die TCP-Neuübertragung von { $node } an { $peer } bleibt unbestätigt.
+       *[connection_timed_out] Die TCP-Verbindung von { $node } zu { $peer } läuft in den Timeout.
+    }
 common-event-timer = Bei { $at } läuft ein Timer ab: { $timer }.
 common-event-saved = { $at } hat das Schreiben auf die Disk abgeschlossen.
 common-event-link_up = { $at } ist jetzt mit { $peer } verbunden.
@@ -256,6 +262,10 @@ common-setting-loss = Paketverlust
 common-setting-duplicate = Duplizierte Nachrichten
 common-setting-disk = Schreiblatenz der Disk
 common-setting-disk-hint = Stimmen und Log-Einträge zählen erst, wenn sie auf die Disk geschrieben sind.
+common-setting-transport = Transport
+common-setting-transport-hint = TCP sendet verlorene Pakete der Reihe nach erneut und braucht beide Richtungen einer Verbindung. Sein Backoff verzögert die Erholung nach einer Partition.
+common-choice-default = Standard des Algorithmus
+common-choice-tcp = TCP
 common-setting-every = Mittlerer Abstand der Pausen
 common-setting-every-hint = Simuliert Prozesspausen, etwa durch Garbage Collection. 0 schaltet sie aus.
 common-setting-length = Dauer einer Pause

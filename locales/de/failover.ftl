@@ -278,6 +278,11 @@ failover-obstacle-absent =
         [true] warteten
        *[false] warten
     } auf ihren Favoriten { $node } oder auf ihren Timeout
+failover-obstacle-backoff =
+    { $past ->
+        [true] nach der Reparatur verzögerte der TCP-Backoff die Neuübertragung
+       *[false] die Verbindungen stehen wieder, aber der TCP-Backoff verzögert die Neuübertragung
+    }
 failover-obstacle-lock-delay = der Dienst vergibt während des Lock-Delays von { $delay } keine Lease
 failover-obstacle-failsafe = failsafe_mode lässt { $node } weiterlaufen, solange ihm alle Mitglieder antworten
 failover-obstacle-offline =
@@ -449,6 +454,7 @@ failover-cost-lingers =
         [paused] { $leader } ist pausiert und weiß nichts von seiner Ablösung.
         [writing] { $leader } handelt weiter als Leader, und nichts hält ihn auf.
         [fenced] { $leader } hält sich noch für den Leader, aber Fencing stoppt seine Schreibvorgänge.
+        [rejected] { $leader } wird von { $nodes } abgelehnt, tritt aber erst zurück, wenn eine Mehrheit ablehnt.
        *[powerless] { $leader } hält sich noch für den Leader, kann aber nichts committen.
     }
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
@@ -460,6 +466,7 @@ failover-cost-late-outage = Nach dem Ende des alten Leaders arbeitete { $time } 
 
 failover-phase-short =
     { $phase ->
+        [tcp_backoff] TCP
         [announcement] Heartbeat
         [still_leading] Noch aktiv
         [unanswered] Stille
@@ -472,6 +479,7 @@ failover-phase-short =
     }
 failover-phase =
     { $phase ->
+        [tcp_backoff] TCP-Backoff
         [still_leading] Alter Leader noch aktiv
         [led] Ein Leader war aktiv
         [expiry] Warten auf Ablauf

@@ -42,7 +42,17 @@ headline-cause-unstated = der Algorithmus nannte keinen Grund
 headline-the-store = dem Store
 headline-link-cut = Die Verbindung zwischen { $a } und { $b } ist getrennt.
 headline-many-links-cut = { $count } Verbindungen sind getrennt.
-headline-link-cut-one-way = Die Verbindung von { $from } zu { $to } ist nur in dieser Richtung getrennt.
+headline-link-cut-one-way =
+    Die Verbindung von { $from } zu { $to } ist { $tcp ->
+        [true] getrennt, sodass TCP in beiden Richtungen stockt.
+       *[false] nur in dieser Richtung getrennt.
+    }
+headline-links-backing-off =
+    { $count ->
+        [one] Die Verbindung zwischen { $a } und { $b } steht
+       *[other] { $count } Verbindungen stehen
+    } wieder, aber TCP hat noch nicht erneut gesendet.
+headline-awaiting-tcp = Warten, bis TCP erneut sendet
 headline-store-rejected = Der Store hat den Schreibvorgang von { $node } abgelehnt: Token { $comparison }.
 headline-followers =
     { $count ->

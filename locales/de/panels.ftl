@@ -90,6 +90,7 @@ raft-setting-pause_for_snapshot-hint = Nach einem Snapshot sendet der Leader dem
 raft-setting-apply_changes_on_commit-hint = Eine Änderung gilt erst, wenn die bisherigen Stimmberechtigten sie committet haben. Andernfalls gilt sie, sobald sie im Log steht.
 raft-setting-reconfig_check-hint = Der Leader lehnt Änderungen ab, die das gewählte System für riskant hält, etwa das Entfernen eines gesunden Mitglieds, während ein anderes ausgefallen ist.
 raft-setting-forward_proposals-hint = Ein Follower leitet Schreibanfragen und Mitgliedschaftsänderungen an den Leader weiter. Andernfalls lehnt er sie ab.
+raft-setting-hold_proposals-hint = Mit Proposal-Weiterleitung hält ein Server, der keinen Leader kennt, eine Schreibanfrage zurück, bis er von einem erfährt oder ihr Timeout abläuft.
 raft-setting-piggyback_commit-hint = Server erfahren den Commit-Index auch aus Stimmanfragen, deren Ablehnungen und ReadIndex-Antworten.
 raft-setting-delay_votes_after_restart-hint = Ein neu gestarteter Server ignoriert Stimmanfragen für die Dauer des minimalen Election-Timeouts, weil die Lease des Leaders noch auf ihm beruhen kann.
 raft-setting-after_timeout_now-hint = TimeoutNow kann noch ankommen, nachdem die Übergabe abgebrochen wurde. Vertraut der Leader dann weiter seiner Lease, kann er veraltete Werte liefern.
@@ -123,6 +124,7 @@ cluster-default-timeout = { $setting } (Standard)
 cluster-link-delays = Latenzen der Verbindungen
 cluster-link-delays-hint = Jede Latenz gilt für eine Richtung. Für ein leeres Feld gilt der graue Wert.
 cluster-default-delay = Standardlatenz
+cluster-tcp = Nachrichten wie in echten Clustern über TCP senden
 cluster-local-delay = Latenz innerhalb einer Region
 cluster-regions = Regionen
 cluster-regions-hint = Die Knoten einer Region können gemeinsam ausfallen. Eine leere Region wird entfernt.
@@ -572,6 +574,7 @@ panel-message-arrives = Ankunft
 # The next three are values of the "Arrives" row.
 panel-message-arrives-at = bei { $ms } ms (in { $time })
 panel-message-arrives-after-heal = sobald die Verbindung wieder steht
+panel-message-arrives-after-retransmission = nach einer TCP-Neuübertragung (die nächste bei { $time } ms)
 panel-message-arrives-after-resume = sobald der Empfänger weiterläuft
 
 ## Screen reader announcements

@@ -295,6 +295,8 @@ paxos-setting-members = Stimmberechtigte beim Start
 paxos-setting-members-hint = Anzahl der Knoten, die beim Start stimmberechtigt sind, gezählt ab N1. Die übrigen sind Learner. 0 steht für alle.
 paxos-setting-steps_down = Rücktritt bei Quorumverlust
 paxos-setting-steps_down-hint = Der Leader tritt zurück, wenn keine Mehrheit seinen Heartbeat bestätigt, bevor der nächste fällig ist.
+paxos-setting-tolerate_nacks = Nacks einer Minderheit hinnehmen
+paxos-setting-tolerate_nacks-hint = Ein abgelehnter Leader bleibt Leader, solange die übrigen Acceptors eine Mehrheit bilden könnten. Mit Leases hat das keine Wirkung.
 
 ## Presets
 

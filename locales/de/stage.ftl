@@ -164,7 +164,7 @@ stage-tooltip-fenced = Fenced
 ## Message tooltips
 
 stage-tooltip-message = { $name } von { $from } an { $to }
-stage-tooltip-queued = { $message }, wartet, bis die Verbindung wieder steht
+stage-tooltip-queued = { $message }, wartet, bis eine Neuübertragung durchkommt
 stage-messages-control = Nachrichten unterwegs. Mit den Pfeiltasten gehst du sie durch.
 stage-undelivered-link-down = Link getrennt
 stage-undelivered-packet-loss = Paketverlust

@@ -118,6 +118,7 @@ steps-deliver-all = Alle zustellen
 steps-row-action = { $action }: { $message } von { $from } an { $to }
 steps-blocked-order = Ist auf der Verbindung noch nicht an der Reihe
 steps-blocked-cut = Wartet auf die Wiederherstellung der Verbindung
+steps-blocked-tcp = Wartet, bis TCP erneut sendet
 steps-blocked-paused = Wartet, bis { $node } weiterläuft
 steps-receiver-down = { $node } ist ausgefallen
 steps-time-out = Timeout

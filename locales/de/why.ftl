@@ -92,6 +92,7 @@ why-commit-not-propagated = { $other } weiß schon, dass der Eintrag committet i
 why-follower-learns-commit = { $node } ist nicht Leader und erfährt nur vom Leader, welche Einträge committet sind.
 why-too-few-acks = Noch haben zu wenige Knoten { $node } bestätigt, dass der Eintrag persistiert ist.
 why-link-cut = Die Verbindung von { $from } zu { $to } ist getrennt.
+why-message-stalled = Die Nachricht wartet auf eine Neuübertragung und hält alle späteren auf ihrer Verbindung auf.
 why-entry-not-replicated = { $node } hat den Eintrag noch nicht.
 
 ## The store

@@ -76,6 +76,12 @@ common-event-waits = { $message } from { $from } is queued because { $to } is pa
 common-event-lost-dropped = The { $name } from { $from } to { $to } is dropped.
 common-event-lost-receiver_down = The { $name } from { $from } is lost because { $to } is down.
 common-event-lost-connection_broke = The { $name } from { $from } is lost because the connection failed.
+event-tcp =
+    { $outcome ->
+        [retransmitted] { $node }'s TCP retransmission to { $peer } gets through, so the waiting messages follow.
+        [retransmission_lost] { $node }'s TCP retransmission to { $peer } goes unacknowledged.
+       *[connection_timed_out] { $node }'s TCP connection to { $peer } times out.
+    }
 common-event-timer = { $at }'s { $timer } expires.
 common-event-saved = { $at } finishes writing to disk.
 common-event-link_up = { $at } is now connected to { $peer }.
@@ -273,6 +279,10 @@ common-setting-loss = Packet loss
 common-setting-duplicate = Duplicate messages
 common-setting-disk = Disk write latency
 common-setting-disk-hint = Votes and log entries take effect only after they have been written to disk.
+common-setting-transport = Transport
+common-setting-transport-hint = TCP resends lost packets in order and needs both directions of a link. Its backoff delays recovery after a partition heals.
+common-choice-default = Algorithm's default
+common-choice-tcp = TCP
 common-setting-every = Average time between pauses
 common-setting-every-hint = Simulates process pauses, such as GC pauses. Set this to 0 to disable pauses.
 common-setting-length = Pause duration

@@ -278,6 +278,11 @@ failover-obstacle-absent =
         [true] the nodes that expected { $node } to lead were left waiting
        *[false] the nodes that expect { $node } to lead will wait until they time out
     }
+failover-obstacle-backoff =
+    { $past ->
+        [true] after healing, TCP's backoff delayed its next retransmission
+       *[false] the links have healed, but TCP's backoff delays its next retransmission
+    }
 failover-obstacle-lock-delay = the service grants no lease during the lock delay of { $delay }
 failover-obstacle-failsafe = failsafe_mode keeps { $node } running while every member answers it
 failover-obstacle-offline =
@@ -449,6 +454,7 @@ failover-cost-lingers =
         [paused] { $leader } is paused, and doesn't know that it was replaced.
         [writing] { $leader } still acts as leader, and nothing stops it.
         [fenced] { $leader } still thinks it leads, but fencing stops its writes.
+        [rejected] { $leader } is rejected by { $nodes }, but steps down only if a majority rejects it.
        *[powerless] { $leader } still thinks it leads, but can't commit.
     }
 failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
@@ -460,6 +466,7 @@ failover-cost-late-outage = The cluster was leaderless for { $time } after the o
 
 failover-phase-short =
     { $phase ->
+        [tcp_backoff] TCP
         [announcement] Heartbeat
         [still_leading] Still active
         [unanswered] No reply
@@ -472,6 +479,7 @@ failover-phase-short =
     }
 failover-phase =
     { $phase ->
+        [tcp_backoff] TCP backoff
         [still_leading] Old leader still active
         [led] A leader was active
         [expiry] Waiting for expiry

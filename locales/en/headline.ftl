@@ -45,7 +45,17 @@ headline-cause-unstated = the algorithm gave no reason
 headline-the-store = the store
 headline-link-cut = The link between { $a } and { $b } is cut.
 headline-many-links-cut = { $count } links are cut.
-headline-link-cut-one-way = The link from { $from } to { $to } is cut in that direction only.
+headline-link-cut-one-way =
+    The link from { $from } to { $to } is { $tcp ->
+        [true] cut, which stalls TCP in both directions.
+       *[false] cut in that direction only.
+    }
+headline-links-backing-off =
+    { $count ->
+        [one] The link between { $a } and { $b } has
+       *[other] { $count } links have
+    } healed, but TCP has yet to retransmit.
+headline-awaiting-tcp = Waiting for TCP to retransmit
 headline-store-rejected = The store rejected { $node }'s write: token { $comparison }.
 headline-followers =
     { $count ->

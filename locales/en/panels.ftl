@@ -92,6 +92,7 @@ raft-setting-pause_for_snapshot-hint = After sending a snapshot, the leader send
 raft-setting-apply_changes_on_commit-hint = A membership change takes effect only after the old voters have committed it. If this is off, the change takes effect as soon as it is in the log.
 raft-setting-reconfig_check-hint = The leader refuses membership changes that the chosen system considers unsafe, such as removing a healthy voter while another is down.
 raft-setting-forward_proposals-hint = A follower forwards writes and membership changes to the leader. If this is off, the follower rejects them.
+raft-setting-hold_proposals-hint = With proposal forwarding, a server that knows no leader holds a write until it learns of one or the request times out.
 raft-setting-piggyback_commit-hint = Servers also learn the commit index from vote requests, vote rejections and ReadIndex replies.
 raft-setting-delay_votes_after_restart-hint = A restarted server ignores vote requests for the minimum election timeout, because the leader's lease may still rely on that server.
 raft-setting-after_timeout_now-hint = TimeoutNow can arrive after a leadership transfer has been aborted. A leader that still trusts its lease can then serve stale reads.
@@ -125,6 +126,7 @@ cluster-default-timeout = { $setting } (default)
 cluster-link-delays = Link delays
 cluster-link-delays-hint = Each delay is one-way. An empty field uses the value shown in gray.
 cluster-default-delay = Default delay
+cluster-tcp = Send messages over TCP, as real clusters do
 cluster-local-delay = Delay within a region
 cluster-regions = Regions
 cluster-regions-hint = The nodes of a region can fail together. An empty region is removed.
@@ -585,6 +587,7 @@ panel-message-arrives = Arrives
 # The next three are values of the "Arrives" row.
 panel-message-arrives-at = at { $ms } ms (in { $time })
 panel-message-arrives-after-heal = when the link is restored
+panel-message-arrives-after-retransmission = after a TCP retransmission (the next is at { $time } ms)
 panel-message-arrives-after-resume = when the receiver resumes
 
 ## Screen reader announcements

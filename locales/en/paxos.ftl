@@ -295,6 +295,8 @@ paxos-setting-members = Initial voters
 paxos-setting-members-hint = The number of initial voters, starting with N1. The remaining nodes are learners. Set to 0 to make every node a voter.
 paxos-setting-steps_down = Step down on quorum loss
 paxos-setting-steps_down-hint = The leader steps down unless a majority acknowledges each heartbeat before the next one is due.
+paxos-setting-tolerate_nacks = Tolerate a minority of Nacks
+paxos-setting-tolerate_nacks-hint = A rejected leader keeps leading while the other acceptors could form a majority. This has no effect with leases.
 
 ## Presets
 

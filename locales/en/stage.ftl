@@ -169,7 +169,7 @@ stage-tooltip-fenced = Fenced
 ## Message tooltips
 
 stage-tooltip-message = { $name } from { $from } to { $to }
-stage-tooltip-queued = { $message }, queued until the link is restored
+stage-tooltip-queued = { $message }, queued until a retransmission gets through
 stage-messages-control = Messages in flight. Use the arrow keys to go through them.
 stage-undelivered-link-down = link down
 stage-undelivered-packet-loss = packet loss

@@ -129,6 +129,7 @@ steps-deliver-all = Deliver all
 steps-row-action = { $action } { $message } from { $from } to { $to }
 steps-blocked-order = Waits its turn on the connection
 steps-blocked-cut = Waits for the link to heal
+steps-blocked-tcp = Waits for TCP to retransmit
 steps-blocked-paused = Waits for { $node } to resume
 steps-receiver-down = { $node } is down
 steps-time-out = Time out

@@ -96,6 +96,7 @@ why-commit-not-propagated = { $other } already knows that the entry is committed
 why-follower-learns-commit = { $node } relies on the leader to tell it which entries are committed.
 why-too-few-acks = { $node } is still waiting for enough nodes to confirm that they have written the entry to disk.
 why-link-cut = The link from { $from } to { $to } is cut.
+why-message-stalled = It waits for a retransmission, and holds up all later messages on its connection.
 why-entry-not-replicated = { $node } doesn't have the entry yet.
 
 ## The store

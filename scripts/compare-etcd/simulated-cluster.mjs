@@ -36,7 +36,7 @@ export class SimulatedCluster {
       nodes: voters + spares,
       seed,
       settings: { preset: "etcd", members: voters },
-      network: { latency: ["1ms", "3ms"] },
+      network: { latency: ["1ms", "3ms"], transport: "tcp" },
       initial: Object.fromEntries(stopped),
     };
   }

@@ -15,3 +15,5 @@ mod release_bab8b34;
 mod release_de7134c9;
 #[cfg(feature = "cli")]
 mod release_f00c62f;
+#[cfg(feature = "cli")]
+mod revision_15;

@@ -35,6 +35,7 @@ fn network_settings(sim: &dyn Simulation) -> impl Iterator<Item = (&'static Fiel
     NetworkConfig::FIELDS.iter().map(move |field| (field, config.value(field.key))).filter(move |&(field, value)| {
         match field.id {
             "latency" => false,
+            "transport" => config.tcp,
             "tail_latency" => config.tail_probability > 0,
             _ => is_nonzero_time(value) || matches!(value, Value::Probability(1..)),
         }

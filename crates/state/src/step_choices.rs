@@ -109,6 +109,7 @@ fn messages(words: &Words, sim: &dyn Simulation) -> Vec<MessageChoice> {
             *other == id || flight.transport == Transport::Connection && is_behind
         };
         let obstacle = match flight.state {
+            FlightState::Stalled if !sim.network().is_severed(id.from, id.to) => Some(t!("steps-blocked-tcp").into()),
             FlightState::Stalled => Some(t!("steps-blocked-cut").into()),
             FlightState::InInbox => Some(with_names(sim, t!("steps-blocked-paused", node = id.to))),
             _ => (!sim.can_arrive_next(flight)).then(|| t!("steps-blocked-order").into()),

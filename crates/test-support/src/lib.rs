@@ -11,5 +11,6 @@ pub mod repo;
 pub mod run_summary;
 pub mod scenario_run;
 pub mod sweep;
+pub mod tcp;
 pub mod toy;
 pub mod zab_ensemble;

@@ -16,7 +16,7 @@ pub(crate) fn count_connected(
 ) -> usize {
     let is_up = |process: ProcessId| sim.node(process).is_up();
     let is_cut = |other: ProcessId| {
-        outbound && sim.network().is_cut(node, other) || inbound && sim.network().is_cut(other, node)
+        outbound && sim.network().is_blocked(node, other) || inbound && sim.network().is_blocked(other, node)
     };
     voters.nodes().filter(|&other| other == node || is_up(other) && !is_cut(other)).count()
 }

@@ -13,7 +13,7 @@ use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::network::message::{ABSENT, MessageKind};
 use conclave_engine::sim::{
-    Event, EventId, EventKind, Fault, LossReason, MessageRef, Micros, ProcessId, Reason, Response, ShortText,
+    Event, EventId, EventKind, Fault, LossReason, MessageRef, Micros, Note, ProcessId, Reason, Response, ShortText,
     Simulation, WorkerStage,
 };
 
@@ -91,6 +91,14 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
             (Topic::Internal, true, text)
         }
         EventKind::RoleChanged(role_state) => describe_role_change(words, sim, event, role_state),
+        EventKind::Note(
+            note @ (Note::Retransmitted { peer }
+            | Note::RetransmissionLost { peer }
+            | Note::ConnectionTimedOut { peer }),
+        ) => {
+            let is_routine = matches!(note, Note::RetransmissionLost { .. });
+            (Topic::Messages, is_routine, t!("event-tcp", outcome = note.id(), node = process, peer))
+        }
         EventKind::Note(note) => {
             let script_text = note.script_text().and_then(|id| sim.text(id));
             let value = |key: &str| numbered_argument(process, &note.numbers(), key).or_else(|| script_text.clone());

@@ -6,6 +6,7 @@ mod course;
 mod failovers;
 mod limits;
 mod runs;
+mod tcp;
 mod variants;
 
 use conclave_engine::scenarios::Scenario;

@@ -124,6 +124,14 @@ const LEGACY_VALUES: &[LegacyValue] = &[
     until(13, "lease", "patroni", "track_replicas", Value::Bool(false)),
     // Patroni needs the service to start, takes time to demote, and doesn't rewind a diverged node by default.
     until(14, "lease", "patroni", "track_lifecycle", Value::Bool(false)),
+    // A Paxos leader steps down at the first Nack for a higher ballot.
+    until(15, "paxos", "lan", "tolerate_nacks", Value::Bool(true)),
+    until(15, "paxos", "single_decree", "tolerate_nacks", Value::Bool(true)),
+    // Kafka 4 checks sessions on a schedule, and ZooKeeper mode raises the leader epoch for a dead follower.
+    until(15, "appointed", "kafka_4", "periodic_checks", Value::Bool(false)),
+    until(15, "appointed", "kafka_zookeeper", "bump_epoch_on_shrink", Value::Bool(false)),
+    // etcd holds a write until it knows a leader.
+    until(15, "raft", "etcd", "hold_proposals", Value::Bool(false)),
 ];
 
 impl Scenario {

@@ -106,7 +106,10 @@ fn link_delay(kernel: &Kernel, from: ProcessId, to: ProcessId) -> Micros {
         kind.is_none_or(|kind| kind < FIRST_STORE_KIND) && names(sender, from) && names(receiver, to)
     };
     let drops = kernel.drop_filters.iter().any(|filter| !filter.once && applies(filter.kind, filter.from, filter.to));
-    if link.cut || drops || link.overrides.loss.unwrap_or(config.loss) > TOLERATED_PROBABILITY {
+    if kernel.network.is_blocked(from, to)
+        || drops
+        || link.overrides.loss.unwrap_or(config.loss) > TOLERATED_PROBABILITY
+    {
         return END_OF_TIME;
     }
     let tail = if config.tail_probability > TOLERATED_PROBABILITY { config.tail_latency.1 } else { 0 };

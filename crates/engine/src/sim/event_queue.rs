@@ -1,5 +1,6 @@
 //! The event queue, ordered by time and then by insertion order.
 
+use super::ProcessId;
 use super::time::Micros;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
@@ -19,6 +20,8 @@ pub enum QueueItem {
     PauseEnd { slot: u8, generation: u32 },
     /// The process with index `slot` learns that its connection to the one with index `peer` came up or broke.
     LinkChanged { slot: u8, peer: u8, up: bool },
+    /// TCP's retransmission timeout expires, unless the connection has been closed.
+    Retransmit { from: ProcessId, to: ProcessId },
     /// The shared store applies a pending write whose fencing token it has already checked.
     StoreApply,
     /// The current stage of a leader's work against the store (such as a read or a write) ends or times out. `slot` is

@@ -214,6 +214,8 @@ pub struct LogEnd {
 /// A snapshot of one process for display. The `rows` are only listed. Code that makes decisions reads the other fields.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Inspection {
+    /// The nodes that have rejected this leader for a higher term, without making it step down.
+    pub rejected_by: NodeSet,
     pub role_state: RoleState,
     /// The second line of text inside the node, as a translation key and a value: `("term", 8)`.
     pub subtitle: Option<(&'static str, DisplayValue)>,

@@ -326,6 +326,7 @@ impl Kernel {
     }
 
     pub(super) fn note(&mut self, process: ProcessId, note: Note) {
+        self.leadership.observe(process, note);
         self.record(process, EventKind::Note(note));
     }
 

@@ -75,6 +75,7 @@ pub use inspection::{
 pub(crate) use kernel::Kernel;
 pub use network::delay_and_loss::{Network, NetworkConfig, links_between};
 pub use network::in_flight::{Flight, FlightState, MessageCounts};
+pub use network::tcp::MAX_TCP_BACKLOG;
 pub use note::{Note, NoteKind};
 pub use read::{DiskState, LastStep, Node, Work};
 pub use replica::{LogEntry, LogKind, Replica, VoterChange};

@@ -49,6 +49,7 @@ notes! {
     Committed { index: u64, term: u64 } = "committed" [index, term, 0];
     EntriesTruncated { first: u64, last: u64 } = "truncated" [first, last, 0];
     Redirected { leader: ProcessId } = "leader_is" [number(leader), 0, 0];
+    WriteHeld = "holds_write" [0, 0, 0];
     TransferStarted { target: ProcessId } = "handing_over" [number(target), 0, 0];
     TransferFailed { target: ProcessId } = "handover_failed" [number(target), 0, 0];
     QuorumLost { heard: u64, quorum: u64 } = "quorum_lost" [heard, quorum, 0];
@@ -103,6 +104,7 @@ notes! {
     AppointedLastKnown { leader: ProcessId, epoch: u64 } = "appointed_last_known" [number(leader), epoch, 0];
     AppointedUncleanly { leader: ProcessId, epoch: u64 } = "appointed_uncleanly" [number(leader), epoch, 0];
     AppointedNobody { epoch: u64 } = "appointed_nobody" [epoch, 0, 0];
+    EpochRaised { epoch: u64 } = "epoch_raised" [epoch, 0, 0];
     LeftElr { broker: ProcessId } = "left_elr" [number(broker), 0, 0];
     RecordsTruncated { count: u64 } = "truncated" [count, 0, 0];
     ShutdownRequested = "requested_shutdown" [0, 0, 0];
@@ -124,6 +126,10 @@ notes! {
     LeftQueue = "resigned" [0, 0, 0];
     OwnZnodeFound = "found_own" [0, 0, 0];
     WatchFired { sequence: u64 } = "watch_fired" [sequence, 0, 0];
+    // TCP
+    Retransmitted { peer: ProcessId } = "retransmitted" endpoint(peer);
+    RetransmissionLost { peer: ProcessId } = "retransmission_lost" endpoint(peer);
+    ConnectionTimedOut { peer: ProcessId } = "connection_timed_out" endpoint(peer);
     // The system around the election
     AppSent { request: u64, node: ProcessId, attempt: u64 } = "app_sent" [request, number(node), attempt];
     AppUnrouted { request: u64 } = "app_unrouted" [request, 0, 0];
@@ -145,6 +151,11 @@ notes! {
 
 fn number(process: ProcessId) -> u64 {
     process.number().into()
+}
+
+/// The number of a process, and 1 if it is a server.
+fn endpoint(process: ProcessId) -> [u64; 3] {
+    [number(process), (!process.is_node()).into(), 0]
 }
 
 impl Note {

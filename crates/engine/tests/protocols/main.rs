@@ -57,11 +57,13 @@ mod real_systems {
     mod patroni_partitions;
     mod patroni_trials;
     mod patroni_wal;
+    mod tcp_trials;
     mod zookeeper_clients;
 }
 mod ring;
 mod scenario_regressions;
 mod source_conformance;
+mod tcp;
 mod zab {
     mod elections;
     mod phases;

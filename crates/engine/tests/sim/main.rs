@@ -5,6 +5,7 @@ mod history;
 mod network;
 mod process_faults;
 mod store;
+mod tcp;
 
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::protocol::LinkChange;

@@ -25,6 +25,7 @@ impl ClusterForm {
         let (mut scenario, mut problems) = (self.base.scenario.clone(), self.invalid_values());
         scenario.labels = self.labels(&mut problems);
         self.write_delays(&mut scenario);
+        scenario.network.tcp = self.is_checked(FormInput::Tcp);
         self.write_timeouts(&mut scenario);
         self.write_patroni_settings(&mut scenario);
         self.write_logs(&mut scenario, &mut problems);

@@ -42,6 +42,8 @@ pub enum FormInput {
     Timeout,
     NodeTimeout(ProcessId),
     Heartbeat,
+    /// Whether messages travel over TCP.
+    Tcp,
     /// The one-way delay of every link that no other field covers.
     DefaultDelay,
     /// The one-way delay between two nodes in the same region.
@@ -135,6 +137,7 @@ impl ClusterForm {
             | FormInput::ServiceName
             | FormInput::RegionName(_)
             | FormInput::Id(_)
+            | FormInput::Tcp
             | FormInput::Log(_) => None,
             FormInput::NodeTimeout(_) if self.shared_timeout_reason().is_some() || self.is_patroni() => None,
             FormInput::ServiceMembers(_) => Some(&service::MEMBER_COUNT).filter(|_| self.topology().servers > 0),
@@ -282,6 +285,7 @@ impl ClusterForm {
                 scenario.setting(self.field(input)?.key)
             }
             FormInput::NodeTimeout(_) => self.effective(FormInput::Timeout),
+            FormInput::Tcp => Some(Value::Bool(scenario.network.tcp)),
             FormInput::DefaultDelay => Some(Value::Range(scenario.network.latency.0, scenario.network.latency.1)),
             FormInput::LocalDelay | FormInput::RegionDelay(..) => self.effective(FormInput::DefaultDelay),
             FormInput::RoundTrip(..) => self.effective(FormInput::DefaultDelay).map(delays::double),

@@ -141,3 +141,15 @@ fn a_script_follows_its_region() {
     form.set_layout(Layout::OneSite);
     assert_eq!(form.build().expect("a valid form").scenario.script, []);
 }
+
+#[test]
+fn tcp_can_be_turned_on_and_off() {
+    for (transport, was_tcp) in [("default", false), ("tcp", true)] {
+        let mut form = form_of(&format!("network: {{ transport: {transport} }}"));
+        assert_eq!(form.is_checked(FormInput::Tcp), was_tcp);
+        form.set_checked(FormInput::Tcp, !was_tcp);
+        let setup = form.build().expect("a valid form");
+        assert_eq!(setup.scenario.network.tcp, !was_tcp);
+        assert_round_trips(&setup.recording());
+    }
+}

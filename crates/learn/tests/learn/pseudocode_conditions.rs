@@ -179,7 +179,15 @@ fn kafka_uses_its_own_message_names_and_commits_only_with_the_minimum_isr() {
 fn the_kafka_controller_saves_the_removal_of_a_dead_follower() {
     let save = "else if the ISR changed: version += 1; write the state to disk; then send";
     for preset in algorithm("appointed").presets() {
-        assert_in_order(&shown(configured("appointed", preset, &[])), &["remove dead brokers", save]);
+        assert_in_order(
+            &shown(configured("appointed", preset, &[])),
+            &[
+                "remove dead brokers",
+                "else if the ISR changed: ",
+                "version += 1; write the state to disk; then send",
+                "to elect",
+            ],
+        );
     }
     let (mut player, mut tracer) = open(Scenario { nodes: 3, ..Scenario::new(algorithm("appointed")) });
     let [n1, n2, controller] = [ProcessId::Node(1), ProcessId::Node(2), ProcessId::Server(1)].map(Target::Process);

@@ -3,8 +3,8 @@
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::{ABSENT, FieldValues, MessageKind, Purpose, Shape};
 use conclave_engine::sim::{
-    EventKind, Fault, Flight, FlightState, LossReason, MILLISECOND, MessageId, MessageSelector, Micros, ProcessId,
-    Simulation,
+    END_OF_TIME, EventKind, Fault, Flight, FlightState, LossReason, MILLISECOND, MessageId, MessageSelector, Micros,
+    ProcessId, Simulation,
 };
 
 /// The most messages drawn at once.
@@ -99,12 +99,13 @@ pub fn collect_visible_messages(sim: &dyn Simulation, now: Micros, out: &mut Vec
             continue;
         }
         let is_duplicate = |other: &&VisibleMessage| other.id == message.id;
-        let is_stalled_on_same_link = |other: &VisibleMessage| {
-            matches!((other.delivery, message.delivery), (Delivery::Stalled, Delivery::Stalled))
+        let is_in_same_backlog = |other: &VisibleMessage| {
+            let left_together = flight.departed_at > flight.sent_at && other.sent_at == message.sent_at;
+            (left_together || matches!((other.delivery, message.delivery), (Delivery::Stalled, Delivery::Stalled)))
                 && (other.id.from, other.id.to) == (message.id.from, message.id.to)
         };
-        // Draw only the first of the messages stalled on a link.
-        if out.iter().any(is_stalled_on_same_link) {
+        // One message stands for a link's backlog.
+        if out.iter().any(is_in_same_backlog) {
             continue;
         }
         message.copy = out.iter().filter(is_duplicate).count() as u8;
@@ -178,6 +179,8 @@ fn visible_message(flight: &Flight) -> Option<VisibleMessage> {
     let delivery = match flight.state {
         FlightState::InFlight => Delivery::Arrives,
         FlightState::Stalled => Delivery::Stalled,
+        // It was discarded from a backlog, and never left its sender.
+        FlightState::Lost(_) if flight.arrives_at == END_OF_TIME => return None,
         FlightState::Lost(reason) => Delivery::Lost(reason, loss_position(flight, reason)),
         FlightState::Free | FlightState::InInbox => return None,
     };
@@ -191,7 +194,7 @@ fn visible_message(flight: &Flight) -> Option<VisibleMessage> {
         is_superseded: false,
         shape: flight.shape,
         term: flight.term,
-        sent_at: flight.sent_at,
+        sent_at: flight.departed_at,
         arrives_at: flight.arrives_at,
         delivery,
         rests_at: None,
@@ -201,8 +204,8 @@ fn visible_message(flight: &Flight) -> Option<VisibleMessage> {
 /// Where a lost message stops, in thousandths of its path. A message dropped at send time gets a fixed position that
 /// depends on the reason.
 fn loss_position(flight: &Flight, reason: LossReason) -> u16 {
-    let duration = flight.arrives_at.saturating_sub(flight.sent_at);
-    let elapsed = flight.lost_at.saturating_sub(flight.sent_at);
+    let duration = flight.arrives_at.saturating_sub(flight.departed_at);
+    let elapsed = flight.lost_at.saturating_sub(flight.departed_at);
     match reason {
         // Stop just short of the node so that the loss marker is visible.
         LossReason::ReceiverDown => 900,

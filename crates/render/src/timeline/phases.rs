@@ -64,7 +64,7 @@ pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros,
 /// The width that a phase needs for its label.
 fn label_rem(phase: &Phase) -> f64 {
     match phase.kind {
-        PhaseKind::Election | PhaseKind::Blocked => 4.0,
+        PhaseKind::Election | PhaseKind::Blocked | PhaseKind::Backoff => 4.0,
         PhaseKind::FailedAttempt | PhaseKind::Retry | PhaseKind::Synchronization | PhaseKind::Announcement => 5.5,
         PhaseKind::Unanswered(nodes) if nodes.len() > 1 => 9.5,
         _ => 7.5,
@@ -125,7 +125,7 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
         | PhaseKind::Synchronization => {
             (Color::for_term(winner.and_then(|span| span.term.or(span.tenure)).map(|term| term.number)), 30)
         }
-        PhaseKind::FailedAttempt | PhaseKind::Blocked => (Color::Muted, 40),
+        PhaseKind::FailedAttempt | PhaseKind::Blocked | PhaseKind::Backoff => (Color::Muted, 40),
         PhaseKind::StillLeading
         | PhaseKind::Detection
         | PhaseKind::Poll

@@ -140,13 +140,15 @@ impl Teller<'_> {
         };
         let leader = tenure.process;
         let Some(until) = tenure.until else {
+            let rejected_by = self.sim.inspect(leader).rejected_by;
             let state = match self.sim.node(leader) {
                 node if !node.is_working() => "paused",
                 _ if self.sim.facts().can_write(leader) => "writing",
                 _ if self.sim.has_workload() && self.sim.is_store_fenced() && !self.sim.has_node_quorums() => "fenced",
+                _ if !rejected_by.is_empty() => "rejected",
                 _ => "powerless",
             };
-            return Some(t!("failover-cost-lingers", leader, state));
+            return Some(t!("failover-cost-lingers", leader, state, nodes = format_node_set(rejected_by)));
         };
         let time = format_duration(printed_span(self.failover.win.as_ref()?.mark.at, until));
         Some(t!(

@@ -3,8 +3,8 @@
 use crate::formatting::{format_duration, format_node_set, printed_span};
 use crate::names::with_names;
 use crate::t;
-use conclave_engine::sim::Simulation;
 use conclave_engine::sim::facts::failovers::{Failover, Phase, PhaseKind, Problem};
+use conclave_engine::sim::{CoordinationState, Simulation};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TimeSpent {
@@ -37,7 +37,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
         PhaseKind::Detection if has_timeout && sim.has_service() => "expiry",
         PhaseKind::Detection if has_timeout => "timeout",
         PhaseKind::Detection if failover.previous.is_none() => "startup",
-        PhaseKind::Poll if failover.detection.is_some_and(|it| !it.process.is_node()) => "tick",
+        PhaseKind::Poll if matches!(sim.service_record(), Some(CoordinationState::Queue { .. })) => "tick",
         PhaseKind::StillLeading if matches!(failover.cause.problem, Problem::Crashed | Problem::Paused) => "led",
         PhaseKind::Unanswered(_) if sim.replication().is_some() && failover.waits.iter().any(|it| it.kind == kind) => {
             "status"

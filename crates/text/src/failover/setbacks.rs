@@ -160,6 +160,7 @@ impl Teller<'_> {
             Obstacle::NoQuorum { reached, needed, total, .. } => {
                 t!("failover-obstacle-no-quorum", past, reached, needed, total)
             }
+            Obstacle::Backoff => t!("failover-obstacle-backoff", past),
             Obstacle::NoJointQuorum => t!("failover-obstacle-no-joint-quorum", past),
             Obstacle::NoValidQuorum => t!("failover-obstacle-no-valid-quorum", past),
             Obstacle::ServiceDown { members } => {

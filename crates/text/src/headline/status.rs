@@ -64,6 +64,7 @@ pub fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Str
 fn election_title(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<String> {
     Some(match sim.facts().activity(failover)? {
         Activity::Blocked(Obstacle::AbsentWinner { winner, .. }) => t!("headline-awaiting", node = winner),
+        Activity::Blocked(Obstacle::Backoff) => t!("headline-awaiting-tcp").into(),
         Activity::Blocked(_) | Activity::Vacancy | Activity::Turn(_) | Activity::Idle => return None,
         Activity::Campaign(attempt) => campaign_title(words, attempt.node, attempt.asks_for),
         Activity::WithoutQuorum(nodes) => t!("headline-without-quorum", nodes = format_node_set(nodes)),

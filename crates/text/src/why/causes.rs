@@ -101,7 +101,17 @@ impl<'a> Explainer<'a> {
             self.add_loss_cause(event);
             return;
         }
+        self.add_stalled_message(leader, fired, setter.id);
         self.add_earlier_outage(leader, setter.id);
+    }
+
+    /// Adds the first message from `leader` that a connection held back while the timer ran, and the cut behind that.
+    fn add_stalled_message(&mut self, leader: ProcessId, fired: &Event, since: EventId) {
+        let node = fired.process;
+        let is_stalled = |event: &&Event| matches!(event.kind, EventKind::Sent { message, arrives_at: None, .. } if (message.from, message.to) == (leader, node));
+        let Some(sent) = self.events_between(since, fired.id).find(is_stalled) else { return };
+        self.add_event_with_remark(sent.id, t!("why-message-stalled").into());
+        self.add_if_found(self.last_partition(leader, node, sent.id).or(self.last_partition(node, leader, sent.id)));
     }
 
     /// If `process` was down or paused at event `end`, adds that crash or pause to the explanation.

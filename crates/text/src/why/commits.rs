@@ -79,7 +79,7 @@ impl<'a> Explainer<'a> {
             return self.add_event_with_remark(flight.sent_event, t!("why-arrives-in", duration = remaining));
         }
         let lost = self.find_last(|event| is_lost(event, from, other));
-        let is_cut = self.sim.network().is_cut(from, other);
+        let is_cut = self.sim.network().is_severed(from, other);
         match lost.filter(|_| is_cut) {
             Some(lost) => {
                 self.add_event(lost.id);

@@ -137,7 +137,7 @@ impl<'a> Explainer<'a> {
             self.add_event(last.id);
             if let Some(message) = message_of(last)
                 && let Some(cut) = self.last_partition(message.from, message.to, last.id)
-                && self.sim.network().is_cut(message.from, message.to)
+                && self.sim.network().is_severed(message.from, message.to)
             {
                 self.add_event(cut.id);
             }

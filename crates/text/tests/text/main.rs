@@ -7,6 +7,7 @@ mod failover {
     mod helpers;
     mod replay;
     mod services;
+    mod tcp;
     mod unannounced_leaders;
     mod waits;
     mod zab_votes;

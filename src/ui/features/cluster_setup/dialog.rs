@@ -51,6 +51,7 @@ pub fn ClusterDialog(session: Session) -> impl IntoView {
                 {service::region_failures(draft)}
                 {sections::region_delays(draft)}
                 {sections::nodes(draft, session.words())}
+                {sections::transport(draft)}
                 {sections::link_delays(draft)}
                 {sections::names(draft)}
                 <div class="dialog-foot">

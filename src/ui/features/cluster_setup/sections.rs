@@ -1,6 +1,6 @@
 //! The sections of the setup form.
 
-use super::fields::{Draft, select_field, text_field};
+use super::fields::{Draft, check_field, select_field, text_field};
 use super::picker_menus::{NODE_COUNTS, layout_name};
 use conclave_engine::scenarios::Layout;
 use conclave_engine::sim::ProcessId;
@@ -177,6 +177,16 @@ pub fn link_delays(draft: Draft) -> impl IntoView {
                 {move || has_regions.get().then(|| text_field(draft, FormInput::LocalDelay, fixed(t!("cluster-local-delay"))))}
             </div>
             <div class="cluster-grid"><For each=move || inputs.get() key=|input| *input children=field/></div>
+        </section>
+    }
+}
+
+pub fn transport(draft: Draft) -> impl IntoView {
+    view! {
+        <section>
+            <h3>{t!("common-setting-transport")}</h3>
+            {check_field(draft, FormInput::Tcp, fixed(t!("cluster-tcp")))}
+            <p class="hint">{t!("common-setting-transport-hint")}</p>
         </section>
     }
 }

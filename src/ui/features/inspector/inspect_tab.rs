@@ -211,6 +211,11 @@ fn message_details(words: &Words, sim: &dyn Simulation, flight: &Flight) -> Vec<
             let remaining = format_duration(flight.arrives_at.saturating_sub(sim.now()));
             (t!("panel-message-arrives"), panels::arrival_time(flight.arrives_at, &remaining))
         }
+        FlightState::Stalled
+            if let Some(at) = sim.network().next_retransmission(flight.message.from, flight.message.to) =>
+        {
+            (t!("panel-message-arrives"), t!("panel-message-arrives-after-retransmission", time = format_instant(at)))
+        }
         FlightState::Stalled => (t!("panel-message-arrives"), t!("panel-message-arrives-after-heal").into()),
         FlightState::InInbox => (t!("panel-message-arrives"), t!("panel-message-arrives-after-resume").into()),
         FlightState::Lost(reason) => (t!("panel-message-lost"), words.name("loss", loss_id(reason))),

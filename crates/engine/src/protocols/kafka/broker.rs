@@ -152,6 +152,8 @@ impl Broker {
         }
         let same_epoch = partition.leader_epoch == self.partition.leader_epoch;
         let has_epoch_ended = partition.leader_epoch > self.partition.leader_epoch;
+        let appointments = |state: PartitionState| state.leader_epoch - state.shrink_epochs;
+        let same_appointment = appointments(partition) == appointments(self.partition);
         self.partition = partition;
         if has_epoch_ended && fx.settings.fence_waiting_fetches {
             self.fence_delayed_fetches(fx);
@@ -163,6 +165,13 @@ impl Broker {
                 self.fetch(fx);
             }
         } else if self.leader_state.is_some() && same_epoch {
+            self.on_isr_update(fx);
+        } else if let Some(leader) = self.leader_state.as_mut().filter(|_| same_appointment) {
+            // No other broker has led in between, so the waiting writes and the followers' offsets still count.
+            for follower in leader.followers.values_mut() {
+                follower.delayed_fetch = None;
+            }
+            fx.note(Note::EpochRaised { epoch: partition.leader_epoch.into() });
             self.on_isr_update(fx);
         } else {
             self.step_down(fx);

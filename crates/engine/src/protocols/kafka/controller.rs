@@ -22,6 +22,8 @@ pub struct Controller {
 struct Session {
     /// When the broker's last heartbeat arrived, on the controller's clock.
     last_heartbeat: Micros,
+    /// When the controller started, from which its periodic checks count.
+    checked_from: Micros,
     registration: Registration,
     /// The incarnation that last asked for a controlled shutdown. A delayed heartbeat can't renew its session.
     shut_down: Option<Micros>,
@@ -31,12 +33,21 @@ struct Session {
 const ZOOKEEPER_TICK: Micros = 3 * SECOND;
 /// In ZooKeeper mode, time from controller start to the first attempt to move leadership back to broker 1.
 const FIRST_REBALANCE_DELAY: Micros = 5 * SECOND;
+/// Kafka 4.1, `QuorumController.maybeFenceStaleBrokerPeriodNs`.
+const CHECKS_PER_TIMEOUT: u64 = 8;
 
 impl Session {
     /// The time at which the controller considers the broker dead, unless another heartbeat arrives first.
     fn expires_at(&self, settings: &KafkaSettings) -> Micros {
         let deadline = self.last_heartbeat + settings.session_timeout;
-        if settings.zookeeper_mode { (deadline / ZOOKEEPER_TICK + 1) * ZOOKEEPER_TICK } else { deadline + 1 }
+        if settings.zookeeper_mode {
+            (deadline / ZOOKEEPER_TICK + 1) * ZOOKEEPER_TICK
+        } else if settings.periodic_checks {
+            let period = settings.session_timeout / CHECKS_PER_TIMEOUT;
+            deadline + period - (deadline - self.checked_from) % period
+        } else {
+            deadline + 1
+        }
     }
 }
 
@@ -47,7 +58,12 @@ impl Controller {
         let (partition, broker_count) = (disk.partition, fx.topology.nodes);
         let restore = |broker| {
             let saved = disk.registrations.get(&broker).filter(|_| fx.settings.durable_registrations);
-            Session { last_heartbeat: fx.now, registration: saved.copied().unwrap_or_default(), shut_down: None }
+            Session {
+                last_heartbeat: fx.now,
+                checked_from: fx.now,
+                registration: saved.copied().unwrap_or_default(),
+                shut_down: None,
+            }
         };
         let sessions = (0..=broker_count).map(restore).collect();
         let mut controller = Controller { partition, last_write: WriteId(0), sessions };
@@ -64,6 +80,8 @@ impl Controller {
         controller.schedule_expiry(fx);
         if fx.settings.zookeeper_mode {
             fx.set_timer(Timer::Rebalance, FIRST_REBALANCE_DELAY);
+        } else if fx.settings.periodic_checks {
+            fx.set_timer(Timer::Rebalance, fx.settings.rebalance_interval);
         }
         controller
     }
@@ -144,9 +162,13 @@ impl Controller {
     /// its previous session has ended, and leaves the ELR unless that session ended in a clean shutdown.
     fn admit(&mut self, from: ProcessId, incarnation: Micros, clean_shutdown: Option<Micros>, fx: &mut Fx<'_>) -> bool {
         fx.because(rule(1));
-        let registered = self.sessions[usize::from(from.number())].registration.incarnation;
+        let session = self.sessions[usize::from(from.number())];
+        let registered = session.registration.incarnation;
         if registered.is_some_and(|registered| registered != incarnation) {
-            if self.is_alive(from.number(), fx) {
+            let outlasts_shutdown = fx.settings.periodic_checks
+                && session.shut_down == registered
+                && fx.now <= session.last_heartbeat + fx.settings.session_timeout;
+            if outlasts_shutdown || self.is_alive(from.number(), fx) {
                 fx.ignore(Reason("its_earlier_life_is_registered"));
                 return false;
             }
@@ -164,6 +186,9 @@ impl Controller {
         fx.because(rule(11));
         let (broker, version) = (from.number(), self.partition.version);
         self.sessions[usize::from(broker)].shut_down = Some(incarnation);
+        if fx.settings.periodic_checks {
+            self.sessions[usize::from(broker)].last_heartbeat = fx.now;
+        }
         let registration = Registration { incarnation: Some(incarnation), fenced: true };
         let previous = std::mem::replace(&mut self.sessions[usize::from(broker)].registration, registration);
         self.remove_dead_brokers(fx);
@@ -247,6 +272,12 @@ impl Controller {
                 self.partition.set_isr(self.partition.isr & !(1 << broker));
             }
         }
+        if fx.settings.bump_epoch_on_shrink && leader != 0 && !leader_is_dead && !dead_followers.is_empty() {
+            // Kafka 3.9, `ZkReplicaStateMachine.doRemoveReplicasFromIsr`.
+            self.partition.leader_epoch += dead_followers.len() as u32;
+            self.partition.shrink_epochs += dead_followers.len() as u32;
+            fx.note(Note::EpochRaised { epoch: self.partition.leader_epoch.into() });
+        }
         if leader_is_dead {
             if self.partition.tracks_elr() {
                 self.partition.set_isr(self.partition.isr & !(1 << leader));
@@ -265,7 +296,7 @@ impl Controller {
         if fx.settings.auto_rebalance && is_eligible && !matches!(self.partition.leader, 0 | 1) {
             self.elect_leader(fx);
         }
-        if fx.settings.zookeeper_mode || fx.settings.auto_rebalance && self.partition.leader != 1 {
+        if fx.settings.has_schedule() || fx.settings.auto_rebalance && self.partition.leader != 1 {
             fx.set_timer(Timer::Rebalance, fx.settings.rebalance_interval);
         }
     }

@@ -16,6 +16,8 @@ pub struct Entry {
 pub struct PartitionState {
     pub controller_epoch: u32,
     pub leader_epoch: u32,
+    /// How many of the leader epochs began with the removal of a follower, and not with an appointment.
+    pub shrink_epochs: u32,
     /// The leader's broker id, or 0 while the partition is offline.
     pub leader: u8,
     /// The in-sync replica set (ISR) as a bit mask: bit n is set if broker n is a member.

@@ -8,7 +8,7 @@ use crate::sim::{CoordinationState, NodeSet, Note, Simulation};
 pub(super) fn rules(settings: &KafkaSettings) -> FailoverRules {
     FailoverRules {
         commits_alone: !settings.acks_all,
-        expires_on_ticks: settings.zookeeper_mode,
+        expires_on_ticks: settings.has_schedule(),
         signal,
         obstacle,
         ..FailoverRules::without_votes(settings.session_timeout, &["session_timeout"])

@@ -22,7 +22,7 @@ pub struct KafkaSettings {
     pub unclean_election: bool,
     /// Move leadership back to the preferred leader, broker 1, once it is in the ISR.
     pub auto_rebalance: bool,
-    /// Time between preferred leader checks, which start at failover or, in ZooKeeper mode, at controller start.
+    /// Time between preferred leader checks, which start at failover unless the controller `has_schedule`.
     pub rebalance_interval: Micros,
     /// Broker sessions are ZooKeeper sessions, which expire only at a tick.
     pub zookeeper_mode: bool,
@@ -40,11 +40,21 @@ pub struct KafkaSettings {
     pub skip_fenced_followers: bool,
     /// The controller tracks eligible leader replicas (KIP-966), and appoints one if no ISR member is alive.
     pub elr: bool,
+    /// As in Kafka 4, the controller checks sessions and the preferred leader on a fixed schedule from its start. Only
+    /// time ends a session, even after a controlled shutdown.
+    pub periodic_checks: bool,
+    /// The controller raises the leader epoch for each dead follower that it removes from the ISR.
+    pub bump_epoch_on_shrink: bool,
     /// The protocol rules that are disabled in this run.
     pub switches: Switches,
 }
 
 impl KafkaSettings {
+    /// Whether sessions and the preferred leader are checked at fixed times.
+    pub(super) fn has_schedule(&self) -> bool {
+        self.zookeeper_mode || self.periodic_checks
+    }
+
     pub fn quick() -> KafkaSettings {
         KafkaSettings {
             session_timeout: 1_500 * MILLISECOND,
@@ -63,6 +73,8 @@ impl KafkaSettings {
             controlled_shutdown: false,
             skip_fenced_followers: false,
             elr: false,
+            periodic_checks: false,
+            bump_epoch_on_shrink: false,
             switches: Switches::default(),
         }
     }
@@ -86,7 +98,7 @@ impl KafkaSettings {
 
     /// A partition of a new cluster in Kafka 4.1 or later, which has eligible leader replicas by default.
     pub fn kafka_4() -> KafkaSettings {
-        KafkaSettings { elr: true, ..KafkaSettings::kraft() }
+        KafkaSettings { elr: true, periodic_checks: true, ..KafkaSettings::kraft() }
     }
 
     /// Preset for legacy Kafka, which uses ZooKeeper and an 18 s broker session timeout.
@@ -95,6 +107,7 @@ impl KafkaSettings {
             session_timeout: 18 * SECOND,
             heartbeat_interval: 6 * SECOND,
             zookeeper_mode: true,
+            bump_epoch_on_shrink: true,
             ..KafkaSettings::kraft()
         }
     }
@@ -135,6 +148,8 @@ impl Settings for KafkaSettings {
         [13, "controlled_shutdown"] controlled_shutdown: Bool;
         [14, "skip_fenced_followers"] skip_fenced_followers: Bool;
         [15, "elr"] elr: Bool;
+        [16, "periodic_checks"] periodic_checks: Bool;
+        [17, "bump_epoch_on_shrink"] bump_epoch_on_shrink: Bool;
     }
 }
 

@@ -129,6 +129,7 @@ impl Paxos {
                 PaxosTimer::Round
             }
             Phase::Leading(leader) => {
+                inspection.rejected_by = leader.rejections;
                 inspection.subtitle = Some(("ballot", DisplayValue::Term(leader.ballot)));
                 inspection.quorum = Some(self.leader_tally(leader));
                 PaxosTimer::Lease

@@ -148,10 +148,9 @@ impl Paxos {
             fx.because(rule(11));
             if let Phase::Leading(leader) = &mut self.phase {
                 leader.rejections.insert(from);
-                // Keep leading if the other acceptors form a quorum. With leases, step down anyway, or they would lock
-                // out the higher ballot.
+                // A leader with leases always steps down, or its leases would lock out the higher ballot.
                 let remaining = NodeSet::up_to(fx.topology.nodes) - leader.rejections;
-                if self.is_quorum(remaining, fx) && !fx.settings.uses_leases() {
+                if fx.settings.tolerate_nacks && self.is_quorum(remaining, fx) && !fx.settings.uses_leases() {
                     return fx.ignore(Reason("already_promised"));
                 }
                 return self.yield_to(promised, fx);

@@ -42,6 +42,8 @@ pub struct PaxosSettings {
     pub election_timeout: (Micros, Micros),
     /// The leader steps down unless a quorum acknowledges each heartbeat before the next is due (P-15).
     pub check_quorum: bool,
+    /// Without leases, a leader ignores Nacks while the other acceptors could form a quorum (P-11).
+    pub tolerate_nacks: bool,
     /// The number of initial voters, starting at node 1. The other nodes are learners. 0 means that all nodes vote.
     pub members: u8,
     /// The rules that are disabled.
@@ -77,6 +79,7 @@ impl PaxosSettings {
             lease_margin: 5 * MILLISECOND,
             election_timeout: (0, 0),
             check_quorum: false,
+            tolerate_nacks: false,
             members: 0,
             switches: Switches::default(),
         }
@@ -92,6 +95,7 @@ impl PaxosSettings {
             deferral_timeout: 7_500 * MILLISECOND,
             round_timeout: SECOND,
             leases: false,
+            tolerate_nacks: true,
             ..PaxosSettings::lan()
         }
     }
@@ -108,6 +112,7 @@ impl PaxosSettings {
             lease_duration: 750 * MILLISECOND,
             election_timeout: (3 * SECOND + MILLISECOND, 6 * SECOND),
             check_quorum: true,
+            tolerate_nacks: true,
             ..PaxosSettings::lan()
         }
     }
@@ -154,6 +159,7 @@ impl Settings for PaxosSettings {
         [12, "election"] election_timeout: Range(0..=HOUR);
         [13, "steps_down"] check_quorum: Bool;
         [14, "members"] members: Count(0..=MAX_NODES as u64);
+        [15, "tolerate_nacks"] tolerate_nacks: Bool;
     }
 }
 

@@ -7,13 +7,15 @@ use super::role::Role;
 use super::rules::{self, reason};
 use super::server::{Fx, Raft};
 use super::timer::Timer;
-use crate::sim::{Micros, RequestId, Response, SECOND, ShortText};
+use crate::sim::{Micros, Note, RequestId, Response, SECOND, ShortText};
 
-/// A client write that this server has forwarded and not yet answered.
+/// A client write that this server has forwarded or is holding, and has not yet answered.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct ForwardedWrite {
     id: RequestId,
     deadline: Micros,
+    /// The value, for as long as the write waits for a leader.
+    held: Option<ShortText>,
 }
 
 impl Raft {
@@ -25,16 +27,32 @@ impl Raft {
         true
     }
 
-    /// Handles a client write on a server that is not the leader, by forwarding or rejecting it.
+    /// Handles a client write on a server that is not the leader, by forwarding, holding or rejecting it.
     pub(super) fn forward_write(&mut self, id: RequestId, text: ShortText, fx: &mut Fx<'_>) {
+        let mut held = None;
         if !self.forward(Proposal::Write { id, text, after_index: self.commit_index }, fx) {
-            return self.reject_as_follower(id, fx);
+            if !fx.settings.forward_proposals || !fx.settings.hold_proposals {
+                return self.reject_as_follower(id, fx);
+            }
+            fx.because(rules::FORWARD_PROPOSAL);
+            fx.note(Note::WriteHeld);
+            held = Some(text);
         }
         // etcd's request timeout (server/config/config.go, ReqTimeout).
         let timeout = 5 * SECOND + 2 * fx.settings.minimum_election_timeout();
-        self.forwarded_writes.push(ForwardedWrite { id, deadline: fx.now + timeout });
+        self.forwarded_writes.push(ForwardedWrite { id, deadline: fx.now + timeout, held });
         if !fx.is_running(Timer::Proposal) {
             fx.set_timer(Timer::Proposal, timeout);
+        }
+    }
+
+    /// Proposes the held writes once a leader is known, which may be this server (etcd-io/raft, node.go, run).
+    pub(super) fn propose_held_writes(&mut self, fx: &mut Fx<'_>) {
+        if self.forwarded_writes.is_empty() || self.leader().is_none() {
+            return;
+        }
+        while let Some((id, text)) = self.forwarded_writes.iter_mut().find_map(|it| Some((it.id, it.held.take()?))) {
+            self.on_propose(Proposal::Write { id, text, after_index: self.commit_index }, fx);
         }
     }
 
@@ -80,12 +98,13 @@ impl Raft {
     /// Tells the clients of overdue forwarded writes that the outcome is unknown.
     pub(super) fn on_proposal_timeout(&mut self, fx: &mut Fx<'_>) {
         fx.because(rules::FORWARD_PROPOSAL);
-        while let Some(&ForwardedWrite { id, deadline }) = self.forwarded_writes.first() {
+        while let Some(&ForwardedWrite { id, deadline, held }) = self.forwarded_writes.first() {
             if deadline > fx.now {
                 return fx.set_timer(Timer::Proposal, deadline - fx.now);
             }
             self.forwarded_writes.remove(0);
-            fx.respond(id, Response::Unknown(reason::REQUEST_TIMED_OUT));
+            let reason = if held.is_some() { reason::NO_LEADER_IN_TIME } else { reason::REQUEST_TIMED_OUT };
+            fx.respond(id, Response::Unknown(reason));
         }
     }
 }

@@ -33,6 +33,7 @@ impl Settings {
             snapshot_time: 0,
             apply_changes_on_commit: false,
             forward_proposals: false,
+            hold_proposals: false,
             piggyback_commit: false,
             delay_votes_after_restart: false,
             wait_for_install: false,
@@ -76,6 +77,7 @@ impl Settings {
             apply_changes_on_commit: true,
             reconfig_check: ReconfigCheck::Etcd,
             forward_proposals: true,
+            hold_proposals: true,
             // server/etcdserver/server.go, DefaultSnapshotCatchUpEntries.
             trailing_entries: 5_000,
             wait_for_install: true,
@@ -94,7 +96,8 @@ impl Settings {
             check_quorum: false,
             etcd_server: false,
             piggyback_commit: true,
-            // The library leaves these three to the application.
+            // The library leaves these four to the application.
+            hold_proposals: false,
             reconfig_check: ReconfigCheck::None,
             trailing_entries: 0,
             wait_for_install: false,

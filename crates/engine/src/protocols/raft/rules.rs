@@ -90,6 +90,7 @@ pub mod reason {
     pub(crate) const REMOVES_LEADER: Reason = Reason("removes_leader");
     pub(crate) const TOO_MANY_SLOW_VOTERS: Reason = Reason("too_many_slow_voters");
     pub(crate) const REQUEST_TIMED_OUT: Reason = Reason("request_timed_out");
+    pub(crate) const NO_LEADER_IN_TIME: Reason = Reason("no_leader_in_time");
     pub(crate) const JUST_RESTARTED: Reason = Reason("just_restarted");
     pub(crate) const SNAPSHOT_PENDING: Reason = Reason("snapshot_pending");
 }

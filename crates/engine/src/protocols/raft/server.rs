@@ -158,6 +158,7 @@ impl Protocol for Raft {
             Message::ReadIndex(read) => self.on_read_index(from, read, fx),
             Message::Propose(propose) => self.on_propose(propose.proposal, fx),
         }
+        self.propose_held_writes(fx);
     }
 
     fn on_timer(&mut self, timer: Timer, fx: &mut Fx<'_>) {
@@ -179,6 +180,7 @@ impl Protocol for Raft {
             Some(UnsavedWrite::Log { up_to }) => self.on_own_log_saved(up_to, fx),
             None => {}
         }
+        self.propose_held_writes(fx);
     }
 
     fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {

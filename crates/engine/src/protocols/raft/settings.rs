@@ -61,6 +61,8 @@ pub struct Settings {
     pub reconfig_check: ReconfigCheck,
     /// Followers forward writes and membership changes to the leader (R-15b).
     pub forward_proposals: bool,
+    /// A server that would forward a write but knows no leader holds it until it does (R-15b).
+    pub hold_proposals: bool,
     /// Servers also learn the commit index from vote messages and ReadIndex replies, as in raft-rs (R-12b).
     pub piggyback_commit: bool,
     /// A restarted server ignores vote requests for the minimum election timeout (R-22b).
@@ -222,6 +224,7 @@ impl crate::sim::Settings for Settings {
         [30, "leader_lease_timeout"] leader_lease_timeout: Duration(0..=24 * HOUR);
         [31, "learner_first"] learner_first: Bool;
         [32, "max_entries"] max_entries: Count(1..=1_000);
+        [33, "hold_proposals"] hold_proposals: Bool;
     }
 
     fn set_for_node(&mut self, key: u8, value: Value) {

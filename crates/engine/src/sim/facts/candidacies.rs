@@ -261,7 +261,9 @@ fn find_motive(
     }
     match (before.leader.filter(|&leader| leader != node), earlier) {
         _ if before.role == Role::Leader => None,
-        (Some(leader), _) => Some(Motive::MissedLeader { leader, is_cut: sim.kernel().network.is_cut(leader, node) }),
+        (Some(leader), _) => {
+            Some(Motive::MissedLeader { leader, is_cut: sim.kernel().network.is_blocked(leader, node) })
+        }
         (None, Some(Motive::MissedLeader { .. })) => earlier,
         (None, _) => Some(Motive::TimedOut),
     }

@@ -2,7 +2,7 @@
 
 use super::{IssuedToken, Tenure};
 use crate::sim::cluster::term_and_role::{FencingToken, Role, RoleState, Term};
-use crate::sim::{Members, Micros, NodeSet, ProcessId, Status, Topology};
+use crate::sim::{Members, Micros, NodeSet, Note, ProcessId, Status, Topology};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Totals {
@@ -20,6 +20,8 @@ pub(crate) struct Leadership {
     pub(super) has_followed_leader: bool,
     claimed: NodeSet,
     running: NodeSet,
+    /// The leaders whose term has risen without an election, so that their tenure continues.
+    renumbered: NodeSet,
     /// The positions in `tenures` of those that haven't ended.
     open_tenures: Vec<usize>,
     /// The totals up to `updated_at`.
@@ -59,6 +61,17 @@ impl Leadership {
             without_running_leader: self.totals.without_running_leader + elapsed_if(self.running.is_empty()),
             without_followed_leader: self.totals.without_followed_leader + elapsed_if(!self.has_followed_leader),
             with_rival_claims: self.totals.with_rival_claims + elapsed_if(self.has_rival_claims()),
+        }
+    }
+
+    pub fn observe(&mut self, process: ProcessId, note: Note) {
+        match note {
+            Note::EpochRaised { epoch } if process.is_node() => {
+                self.renumbered.insert(process);
+                self.highest_term = self.highest_term.max(Some(Term::new(epoch)));
+            }
+            Note::StartedLeading { .. } => self.renumbered.set(process, false),
+            _ => {}
         }
     }
 
@@ -107,7 +120,8 @@ impl Leadership {
         let mut continuing = NodeSet::default();
         self.open_tenures.retain(|&index| {
             let tenure = &mut self.tenures[index];
-            if self.claimed.contains(tenure.process) && term_of(tenure.process) == tenure.term {
+            let is_same_term = term_of(tenure.process) == tenure.term || self.renumbered.contains(tenure.process);
+            if self.claimed.contains(tenure.process) && is_same_term {
                 continuing.insert(tenure.process);
             } else {
                 tenure.until = Some(now);

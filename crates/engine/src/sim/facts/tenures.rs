@@ -77,7 +77,7 @@ impl<'a> Facts<'a> {
         let is_decided = tenures.last().is_some_and(|tenure| {
             tenure.until.is_none()
                 && self.kernel.is_up(tenure.process)
-                && !self.kernel.network.is_cut(tenure.process, node)
+                && !self.kernel.network.is_blocked(tenure.process, node)
         });
         let index = match role_state.role {
             Role::Candidate => tenures.len() - usize::from(is_decided),

@@ -1,14 +1,12 @@
 //! The network model: decides the latency, loss and duplication of each message on each link.
 
+use super::tcp::{Backoff, MIN_RTO};
 use crate::settings_table;
 use crate::sim::cluster::term_and_role::Role;
 use crate::sim::faults::slow_disk::DISK_LATENCY_BOUNDS;
 use crate::sim::protocol::Transport;
 use crate::sim::rng::link_stream;
 use crate::sim::{HOUR, LinkConfig, LossReason, MILLISECOND, Micros, Pcg, ProcessId, SECOND, Settings, Topology};
-
-/// The delay that a lost packet adds on a connection. 200 ms is TCP's usual minimum retransmission timeout.
-pub const RETRANSMISSION_TIMEOUT: Micros = 200 * MILLISECOND;
 
 /// Default latency and failure rates for all links and disks.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -22,6 +20,8 @@ pub struct NetworkConfig {
     pub duplicate: u32,
     /// Bounds of the disk write latency. `(0, 0)` makes writes instant.
     pub disk_latency: (Micros, Micros),
+    /// Whether all the protocol's messages travel over TCP, whichever `Transport` the protocol asks for.
+    pub tcp: bool,
 }
 
 impl NetworkConfig {
@@ -38,6 +38,7 @@ impl Default for NetworkConfig {
             loss: 0,
             duplicate: 0,
             disk_latency: (0, 0),
+            tcp: false,
         }
     }
 }
@@ -52,21 +53,22 @@ impl Settings for NetworkConfig {
         [3, "loss"] loss: Probability;
         [4, "duplicate"] duplicate: Probability;
         [5, "disk"] disk_latency: Range(DISK_LATENCY_BOUNDS);
+        [6, "transport"] tcp: Choice(&["default", "tcp"], [false, true]);
     }
 }
 
 /// A directed link between two processes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Link {
-    rng: Pcg,
+    pub(super) rng: Pcg,
     /// Number of messages sent on this link.
     pub sent: u32,
     pub cut: bool,
     pub overrides: LinkConfig,
     /// The latest arrival scheduled on the connection. Later messages can't arrive before it.
     last_arrival: Micros,
-    /// Whether the link's TCP-like connection is holding back messages until the cut link heals.
-    stalled: bool,
+    pub(super) backoff: Option<Backoff>,
+    pub(super) peak_backlog: u16,
 }
 
 /// The network's decision on whether and when one message arrives.
@@ -76,7 +78,7 @@ pub enum Delivery {
     /// The message arrives twice, at these times.
     Duplicated(Micros, Micros),
     Lost(LossReason),
-    /// The message is held until its partitioned link heals.
+    /// The message is held until its link heals or TCP retransmits it.
     Stalled,
 }
 
@@ -100,18 +102,22 @@ impl Link {
                 Delivery::Arrives(first)
             }
             Transport::Connection => {
-                if self.cut || self.stalled {
-                    self.stalled = true;
+                if self.cut || self.backoff.is_some() {
                     return Delivery::Stalled;
                 }
                 let mut arrives_at = now + sample_latency(&mut self.rng, latency, config);
-                if self.rng.bernoulli(loss) {
-                    arrives_at += RETRANSMISSION_TIMEOUT;
+                if !config.tcp && self.rng.bernoulli(loss) {
+                    arrives_at += MIN_RTO;
                 }
-                self.last_arrival = arrives_at.max(self.last_arrival);
-                Delivery::Arrives(self.last_arrival)
+                Delivery::Arrives(self.arrive_in_order(arrives_at, config))
             }
         }
+    }
+
+    /// Over TCP, no two messages share an arrival time, so their order never depends on the event queue's.
+    fn arrive_in_order(&mut self, earliest: Micros, config: &NetworkConfig) -> Micros {
+        self.last_arrival = earliest.max(self.last_arrival + Micros::from(config.tcp));
+        self.last_arrival
     }
 }
 
@@ -127,12 +133,21 @@ pub struct Network {
     pub isolated: Vec<(ProcessId, Role)>,
     /// Number of directed links that are cut.
     pub cut_count: u32,
+    /// The sum of each link's longest TCP backlog so far.
+    pub(super) peak_backlog: usize,
 }
 
 impl Network {
     pub fn new(topology: Topology, config: NetworkConfig, seed: u64) -> Network {
-        let mut network =
-            Network { topology, config, links: Vec::new(), groups: Vec::new(), isolated: Vec::new(), cut_count: 0 };
+        let mut network = Network {
+            topology,
+            config,
+            links: Vec::new(),
+            groups: Vec::new(),
+            isolated: Vec::new(),
+            cut_count: 0,
+            peak_backlog: 0,
+        };
         network.reset(seed);
         network
     }
@@ -147,12 +162,14 @@ impl Network {
                 cut: false,
                 overrides: LinkConfig::default(),
                 last_arrival: 0,
-                stalled: false,
+                backoff: None,
+                peak_backlog: 0,
             }));
         }
         self.groups.clear();
         self.isolated.clear();
         self.cut_count = 0;
+        self.peak_backlog = 0;
     }
 
     pub(crate) fn reseed(&mut self, seed: u64) {
@@ -186,8 +203,19 @@ impl Network {
         self.link(from, to).cut
     }
 
-    /// Whether the link between two processes is intact in both directions.
+    /// Whether a cut keeps messages from passing in this direction. Over TCP, so does a cut in the other direction, and
+    /// a healed one until the next retransmission.
+    pub fn is_blocked(&self, from: ProcessId, to: ProcessId) -> bool {
+        self.is_severed(from, to) || self.link(from, to).backoff.is_some_and(|backoff| backoff.follows_cut)
+    }
+
+    /// Whether messages can pass between two processes in both directions.
     pub fn is_linked(&self, one: ProcessId, other: ProcessId) -> bool {
+        !self.is_blocked(one, other) && !self.is_blocked(other, one)
+    }
+
+    /// Whether neither direction of a link is cut.
+    pub fn is_intact(&self, one: ProcessId, other: ProcessId) -> bool {
         !self.is_cut(one, other) && !self.is_cut(other, one)
     }
 
@@ -210,7 +238,6 @@ impl Network {
             return false;
         }
         link.cut = cut;
-        link.stalled = false;
         self.cut_count = if cut { self.cut_count + 1 } else { self.cut_count - 1 };
         true
     }
@@ -236,8 +263,7 @@ impl Network {
         let link = self.link_mut(from, to);
         let latency = link.overrides.latency.unwrap_or(config.latency);
         let arrives_at = now + sample_latency(&mut link.rng, latency, &config);
-        link.last_arrival = arrives_at.max(link.last_arrival);
-        link.last_arrival
+        link.arrive_in_order(arrives_at, &config)
     }
 
     /// Prevents later messages on a connection from arriving before `at`.

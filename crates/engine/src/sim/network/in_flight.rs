@@ -3,12 +3,12 @@
 use super::delay_and_loss::Delivery;
 use super::message::{FieldValues, Shape};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::event_queue::QueueItem;
+use crate::sim::event_queue::{QueueEntry, QueueItem};
 use crate::sim::protocol::Transport;
 use crate::sim::sort_by_key;
 use crate::sim::{
-    END_OF_TIME, EventId, EventKind, FIRST_STORE_KIND, Kernel, LossReason, MessageId, MessageRef, Micros, ProcessId,
-    STORE_KINDS, Target,
+    END_OF_TIME, EventId, EventKind, FIRST_STORE_KIND, HOUR, Kernel, LossReason, MessageId, MessageRef, Micros,
+    ProcessId, STORE_KINDS, Target,
 };
 
 /// A message that has been sent, with its timing and without its payload.
@@ -18,6 +18,8 @@ pub struct Flight {
     pub shape: Shape,
     pub term: Option<Term>,
     pub sent_at: Micros,
+    /// Later than `sent_at` if the message was stalled before it left.
+    pub departed_at: Micros,
     /// The scheduled arrival time, even if the message is lost. `END_OF_TIME` while it is stalled.
     pub arrives_at: Micros,
     pub sent_event: EventId,
@@ -25,12 +27,14 @@ pub struct Flight {
     pub lost_at: Micros,
     pub state: FlightState,
     pub transport: Transport,
+    /// Entries in the event queue with a lower sequence number are from before the arrival was moved.
+    pub(crate) min_sequence: u64,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FlightState {
     InFlight,
-    /// The message is held until its partitioned connection heals.
+    /// The message is held until its link heals or TCP retransmits it.
     Stalled,
     /// The message has arrived and is waiting in a paused process's inbox.
     InInbox,
@@ -82,9 +86,9 @@ pub struct DelayFilter {
 const MAX_RECENTLY_LOST: usize = 32;
 
 impl Kernel {
-    /// The number of messages that are in flight or wait in an inbox.
+    /// The number of undelivered messages, less as many as TCP's backlogs could account for.
     pub(crate) fn undelivered_count(&self) -> usize {
-        self.flights.len() - self.free_flights.len()
+        (self.flights.len() - self.free_flights.len()).saturating_sub(self.network.peak_backlog)
     }
 
     /// Sends a message and returns its indexes in `flights`, under which the caller stores the payload: none if the
@@ -105,12 +109,20 @@ impl Kernel {
         } else {
             self.injected_delay(&MessageRef { from, to, nth: 0, kind, values })
         };
+        let is_tcp = self.network.uses_tcp(from, to);
+        let overflows = is_tcp && !self.admit_to_tcp(from, to);
         let (delivery, nth) = self.network.plan_delivery(from, to, transport, self.now.saturating_add(extra_delay));
-        // A stalled message keeps being retransmitted, so it can't be dropped.
-        let is_dropped = delivery != Delivery::Stalled
+        // Without TCP, a cut connection can't be reset, so its messages can't be dropped.
+        let is_dropped = (is_tcp || delivery != Delivery::Stalled)
             && !self.drop_filters.is_empty()
             && self.should_drop(&MessageRef { from, to, nth, kind, values });
-        let delivery = if is_dropped { Delivery::Lost(LossReason::Dropped) } else { delivery };
+        let delivery = if is_dropped {
+            Delivery::Lost(LossReason::Dropped)
+        } else if overflows {
+            Delivery::Lost(LossReason::ConnectionReset)
+        } else {
+            delivery
+        };
         let message = MessageRef { from, to, nth, kind, values };
         self.message_counts_mut(kind).sent += 1;
         self.changes.network = true;
@@ -124,6 +136,8 @@ impl Kernel {
         }
         match arrives_at {
             Some(at) => self.note_latency(&message, at - self.now),
+            // The message is only late, but nothing bounds its delay.
+            None if is_tcp && loss.is_none() => self.note_latency(&message, HOUR),
             None => self.note_loss(&message),
         }
         let sent_event = self.push_event(from, EventKind::Sent { message, arrives_at, loss }, false);
@@ -132,11 +146,13 @@ impl Kernel {
             shape,
             term,
             sent_at: self.now,
+            departed_at: self.now,
             arrives_at: arrives_at.unwrap_or(END_OF_TIME),
             sent_event,
             lost_at: self.now,
             state: if delivery == Delivery::Stalled { FlightState::Stalled } else { FlightState::InFlight },
             transport,
+            min_sequence: 0,
         };
         if let Some(reason) = loss {
             self.message_counts_mut(kind).lost += 1;
@@ -153,17 +169,17 @@ impl Kernel {
         [Some(index), Some(duplicate)]
     }
 
-    /// Whether the message at `index` in `flights` is still due at `at`. A fault may have dropped or delayed it.
+    /// Whether the message at `index` in `flights` is still due at `entry`. A fault may have dropped or delayed it.
     #[inline]
-    pub(crate) fn is_arrival_live(&self, index: u32, at: Micros) -> bool {
+    fn is_arrival_live(&self, index: u32, entry: &QueueEntry) -> bool {
         let flight = &self.flights[index as usize];
-        flight.state == FlightState::InFlight && flight.arrives_at == at
+        flight.state == FlightState::InFlight && flight.arrives_at == entry.at && entry.sequence >= flight.min_sequence
     }
 
     #[inline]
     pub(crate) fn is_live_arrival_next(&self) -> bool {
         let Some(next) = self.queue.peek() else { return false };
-        matches!(next.item, QueueItem::Arrival { flight } if self.is_arrival_live(flight, next.at))
+        matches!(next.item, QueueItem::Arrival { flight } if self.is_arrival_live(flight, next))
     }
 
     /// Starts the step in which the receiver handles the message at `index` in `flights`.
@@ -199,7 +215,7 @@ impl Kernel {
     }
 
     /// The extra delay that injected faults add to a message: the longest of the matching delay filters, or 0.
-    fn injected_delay(&self, message: &MessageRef) -> Micros {
+    pub(super) fn injected_delay(&self, message: &MessageRef) -> Micros {
         let matching =
             self.delay_filters.iter().filter(|filter| self.matches(message, filter.kind, filter.from, filter.to));
         matching.map(|filter| filter.delay).max().unwrap_or(0)
@@ -260,6 +276,18 @@ impl Kernel {
         let index = self.allocate_flight(flight);
         self.queue.push(flight.arrives_at, QueueItem::Arrival { flight: index });
         index
+    }
+
+    pub(crate) fn reschedule(&mut self, index: u32, at: Micros) {
+        let flight = &mut self.flights[index as usize];
+        flight.arrives_at = at;
+        flight.state = FlightState::InFlight;
+        if self.network.config.tcp {
+            // An old entry for the same time would let the message overtake earlier ones.
+            flight.min_sequence = self.queue.next_sequence();
+        }
+        self.queue.push(at, QueueItem::Arrival { flight: index });
+        self.changes.network = true;
     }
 
     #[inline]

@@ -4,3 +4,4 @@
 pub(crate) mod delay_and_loss;
 pub(crate) mod in_flight;
 pub mod message;
+pub(crate) mod tcp;

@@ -163,7 +163,7 @@ impl<'a> Node<'a> {
 impl Node<'_> {
     /// Whether it is running and its link from `sender` is intact.
     pub fn hears(self, sender: ProcessId) -> bool {
-        self.is_up() && !self.sim.network().is_cut(sender, self.id)
+        self.is_up() && !self.sim.network().is_blocked(sender, self.id)
     }
 
     /// The running nodes that it can exchange messages with, including itself. Empty if it isn't running.

@@ -1,11 +1,9 @@
-//! Starts, crashes, wipes, pauses and resumes processes, and updates their connections.
+//! Starts, crashes, wipes, pauses and resumes processes.
 
 use super::World;
 use crate::sim::event_queue::QueueItem;
-use crate::sim::protocol::{LinkChange, Protocol, ProtocolSettings, Transport};
-use crate::sim::{
-    Effects, EventKind, FlightState, InvariantChecker, LossReason, ProcessId, ResumeOrder, Simulation, Status,
-};
+use crate::sim::protocol::{LinkChange, Protocol};
+use crate::sim::{Effects, EventKind, FlightState, InvariantChecker, LossReason, ResumeOrder, Simulation, Status};
 
 impl<P: Protocol> World<P> {
     pub(super) fn boot(&mut self, slot: usize) {
@@ -28,6 +26,12 @@ impl<P: Protocol> World<P> {
         } else {
             self.kernel.record(process, EventKind::Started { incarnation });
         }
+        if self.kernel.network.config.tcp {
+            // The peers' backlogs belong to connections that the new process doesn't have.
+            for peer in self.kernel.topology.processes() {
+                self.discard_messages(process, peer, false);
+            }
+        }
         let local_now = self.kernel.local_now(slot);
         let runtime = &mut self.kernel.runtimes[slot];
         let mut fx = Effects {
@@ -45,8 +49,8 @@ impl<P: Protocol> World<P> {
         self.apply_effects(slot);
         self.schedule_pause(slot);
         if incarnation > 1 || now > 0 {
-            for peer in self.connected_peers(slot) {
-                self.notify_peer(slot, peer, LinkChange::Up);
+            for peer in self.kernel.topology.processes() {
+                self.notify_peer(process, peer, LinkChange::Up);
             }
         }
     }
@@ -68,8 +72,9 @@ impl<P: Protocol> World<P> {
         self.kernel.runtimes[slot].pending_link_changes.clear();
         self.kernel.runtimes[slot].status_since = self.kernel.now;
         self.set_status(slot, Status::Down);
-        for peer in self.connected_peers(slot) {
-            self.break_connection(slot, peer);
+        for peer in self.kernel.topology.processes() {
+            self.discard_messages(process, peer, true);
+            self.notify_peer(process, peer, LinkChange::Down);
         }
         self.kernel.clients.record_crash(process);
         self.detect_lost_writes(process, None);
@@ -200,49 +205,5 @@ impl<P: Protocol> World<P> {
         self.wake(slot, timers_first);
         self.schedule_pause(slot);
         self.after_event(slot);
-    }
-
-    /// The slots (process indexes) of the peers that the process in `slot` has a `Transport::Connection` to.
-    fn connected_peers(&self, slot: usize) -> Vec<usize> {
-        let topology = self.kernel.topology;
-        let transport = |peer| self.settings[slot].transport(topology.process_at(slot), topology.process_at(peer));
-        (0..topology.process_count()).filter(|&peer| peer != slot && transport(peer) == Transport::Connection).collect()
-    }
-
-    /// Closes a connection from the `slot` end, dropping incoming and stalled messages. Unless the link is cut, the
-    /// peer is notified after the messages already sent to it.
-    fn break_connection(&mut self, slot: usize, peer: usize) {
-        let topology = self.kernel.topology;
-        let (me, other) = (topology.process_at(slot), topology.process_at(peer));
-        for index in 0..self.kernel.flights.len() as u32 {
-            let flight = self.kernel.flights[index as usize];
-            let (from, to) = (flight.message.from, flight.message.to);
-            let is_incoming = flight.state == FlightState::InFlight && from == other && to == me;
-            let is_stalled =
-                flight.state == FlightState::Stalled && (from == me && to == other || from == other && to == me);
-            if flight.transport == Transport::Connection && (is_incoming || is_stalled) {
-                self.lose_flight(index, to, LossReason::ConnectionReset);
-            }
-        }
-        self.notify_peer(slot, peer, LinkChange::Down);
-    }
-
-    /// Notifies both ends that a connection broke because one of its messages was dropped.
-    pub(super) fn reset_connection(&mut self, from: ProcessId, to: ProcessId, transport: Transport) {
-        let (sender, receiver) = (self.kernel.topology.slot(from), self.kernel.topology.slot(to));
-        if transport == Transport::Connection {
-            self.notify_peer(sender, receiver, LinkChange::Down);
-            self.notify_peer(receiver, sender, LinkChange::Down);
-        }
-    }
-
-    /// Tells `peer` that its connection to `slot` came up or broke, unless the link is cut.
-    pub(super) fn notify_peer(&mut self, slot: usize, peer: usize, change: LinkChange) {
-        let (me, other) = (self.kernel.topology.process_at(slot), self.kernel.topology.process_at(peer));
-        if !self.kernel.network.is_cut(me, other) {
-            let at = self.kernel.network.reserve_arrival(me, other, self.kernel.now);
-            let up = change == LinkChange::Up;
-            self.kernel.queue.push(at, QueueItem::LinkChanged { slot: peer as u8, peer: slot as u8, up });
-        }
     }
 }

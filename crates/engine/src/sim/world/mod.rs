@@ -2,6 +2,7 @@
 //! whose state depends on the protocol.
 
 mod actions;
+mod connections;
 mod crash_and_pause;
 mod lost_write_check;
 mod simulation_impl;
@@ -324,9 +325,10 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Whether the entry at the front of the event queue still applies.
     fn is_live(&mut self, at: Micros, item: QueueItem) -> bool {
         match item {
-            QueueItem::Arrival { flight } => self.kernel.is_arrival_live(flight, at),
+            QueueItem::Arrival { .. } => self.kernel.is_live_arrival_next(),
             QueueItem::Timer { slot, timer } => {
                 let slot = usize::from(slot);
                 if !self.kernel.timers.is_due(slot, timer, at, &mut self.kernel.queue) {
@@ -353,6 +355,7 @@ impl<P: Protocol> World<P> {
                     && self.kernel.statuses[slot] == Status::Paused
             }
             QueueItem::App { ticket } => self.kernel.app.as_ref().is_some_and(|app| app.find_task(ticket).is_some()),
+            QueueItem::Retransmit { from, to } => self.kernel.network.next_retransmission(from, to) == Some(at),
             QueueItem::StoreApply => self.kernel.store.pending_count() > 0,
             QueueItem::Workload { slot, generation } => self.kernel.is_worker_item_live(usize::from(slot), generation),
             QueueItem::LinkChanged { slot, peer, up } => {

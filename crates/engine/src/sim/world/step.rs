@@ -19,6 +19,11 @@ impl<P: Protocol> World<P> {
             QueueItem::DiskWrite { slot, .. } => self.complete_disk_write(usize::from(slot)),
             QueueItem::PauseStart { slot, .. } => self.start_random_pause(usize::from(slot)),
             QueueItem::PauseEnd { slot, .. } => self.end_random_pause(usize::from(slot)),
+            QueueItem::Retransmit { from, to } => {
+                if !self.kernel.retransmit(from, to) {
+                    self.reset_connection(from, to);
+                }
+            }
             QueueItem::StoreApply => {
                 self.kernel.apply_pending_store_write();
                 self.check_store_invariant();
@@ -40,7 +45,7 @@ impl<P: Protocol> World<P> {
         let MessageRef { from, to, .. } = self.kernel.flights[index as usize].message;
         let slot = self.kernel.topology.slot(to);
         match self.kernel.statuses[slot] {
-            Status::Down => self.lose_on_arrival(slot, index),
+            Status::Down => self.lose_on_arrival(index),
             Status::Paused if from != ProcessId::Store || !self.kernel.is_working(slot) => {
                 self.kernel.queue_in_inbox(slot, index);
             }
@@ -66,13 +71,13 @@ impl<P: Protocol> World<P> {
     }
 
     /// Drops a message that has reached a crashed process.
-    fn lose_on_arrival(&mut self, slot: usize, index: u32) {
+    fn lose_on_arrival(&mut self, index: u32) {
         let Flight { message, sent_event, transport, .. } = self.kernel.flights[index as usize];
         let reason = LossReason::ReceiverDown;
         self.kernel.begin_step(message.to, EventKind::Lost { message, reason }, Some(sent_event));
         self.drop_flight(index, reason);
         if transport == Transport::Connection {
-            self.notify_peer(slot, self.kernel.topology.slot(message.from), LinkChange::Down);
+            self.notify_peer(message.to, message.from, LinkChange::Down);
         }
     }
 
@@ -148,7 +153,11 @@ impl<P: Protocol> World<P> {
 
     fn send(&mut self, slot: usize, to: ProcessId, message: P::Message) {
         let from = self.kernel.topology.process_at(slot);
-        let transport = self.settings[slot].transport(from, to);
+        let transport = if self.kernel.network.config.tcp {
+            Transport::Connection
+        } else {
+            self.settings[slot].transport(from, to)
+        };
         let (kind, values) = (message.kind(), message.field_values());
         let flights = self.kernel.send(from, to, kind, message.shape(), message.term(), values, transport);
         if let Some(second) = flights[1] {
@@ -156,7 +165,8 @@ impl<P: Protocol> World<P> {
         }
         match flights[0] {
             Some(first) => self.put_payload(first, message),
-            None => self.reset_connection(from, to, transport),
+            None if transport == Transport::Connection => self.reset_connection(from, to),
+            None => {}
         }
     }
 

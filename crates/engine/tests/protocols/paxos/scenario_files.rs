@@ -61,7 +61,25 @@ fn preempted_proposer_soon_retries_with_higher_ballot() {
 }
 
 #[test]
-fn without_leases_leader_continues_until_quorum_rejects_it() {
+fn rejected_leader_steps_down_unless_its_library_waits_for_a_quorum() {
+    let run = |settings: &str| {
+        let script = "[{ at: 20s, cut: { from: 1, to: 3 } }]";
+        play(
+            &format!("{{ algorithm: paxos, nodes: 3, first_leader: 1, settings: {{ {settings} }}, script: {script} }}"),
+            40_000,
+        )
+    };
+    let plain = run("leases: false");
+    assert_eq!(plain.assert_no_violations().leader_history()[..4], [1, 3, 1, 3]);
+    assert!(plain.number("leaders.0.zombie_us") < 150_000, "one heartbeat and its Nack");
+    assert_eq!(run("leases: true").leader_history(), [1]);
+    for settings in ["preset: cocagne", "leases: false, tolerate_nacks: true"] {
+        assert_eq!(run(settings).nodes_with_role("leader"), [1, 3], "{settings}");
+    }
+}
+
+#[test]
+fn leader_that_tolerates_nacks_continues_until_quorum_rejects_it() {
     // Node 5 sends Prepare and crashes before the promises arrive. Only node 1 has a timeout short enough to expire.
     let leaders = |unreachable_nodes: &[u64]| {
         let long_timeouts =
@@ -69,7 +87,7 @@ fn without_leases_leader_continues_until_quorum_rejects_it() {
         let cut = |node| format!(r#"{{ "at": "600ms", "cut": {{ "from": 5, "to": {node} }} }}, "#);
         let cuts: String = unreachable_nodes.iter().map(cut).collect();
         let fields = format!(
-            r#""wires": {{ "latency": "10ms" }}, "settings": {{ "leases": false, "slack": "0ms" }}, "initial": {{ {long_timeouts} }},
+            r#""wires": {{ "latency": "10ms" }}, "settings": {{ "leases": false, "tolerate_nacks": true, "slack": "0ms" }}, "initial": {{ {long_timeouts} }},
             "script": [ {cuts} {{ "at": "700ms", "timeout_now": 5 }}, {{ "at": "715ms", "crash": 5 }} ]"#
         );
         let run = run_paxos(&fields, 3_000);

@@ -1,4 +1,4 @@
-//! The Kafka presets handle restarts, shutdowns and fenced brokers as Kafka 3.9 does.
+//! The Kafka presets handle restarts, shutdowns and fenced brokers as Kafka 3.9 and 4.1 do.
 
 use conclave_engine::sim::SECOND;
 use conclave_test_support::run_summary::{SummaryJson, play};
@@ -36,10 +36,11 @@ fn restarted_controller_does_not_appoint_a_fenced_broker() {
     let script = "{ at: 5s, crash: 2 }, { at: 5s, crash: 3 }, { at: 30s, crash: 1 }, { at: 60s, restart: 2 },
         { at: 100s, crash: S1 }, { at: 101s, restart: S1 }, { at: 130s, restart: 1 }";
     for preset in PRESETS {
-        let offline = kafka(preset, "", script, 129);
+        let offline = kafka(preset, "bump_epoch_on_shrink: false", script, 129);
         assert_eq!([offline.get("servers.0.leader"), offline.get("servers.0.epoch")], ["null", "2"], "{preset}");
         assert_eq!(kafka(preset, "", script, 131).nodes_with_role("leader"), [1], "{preset}");
-        assert_eq!(kafka(preset, "durable_registrations: false", script, 129).get("servers.0.epoch"), "4", "{preset}");
+        let forgetful = kafka(preset, "durable_registrations: false, bump_epoch_on_shrink: false", script, 129);
+        assert_eq!(forgetful.get("servers.0.epoch"), "4", "{preset}");
     }
 }
 
@@ -72,7 +73,11 @@ fn controlled_shutdown_does_not_block_writes() {
             assert_eq!((run.assert_no_violations().leader_history(), run.number("requests.written")), (leaders, 1));
             assert_eq!(run.get("servers.0.in_sync"), isr);
             assert!(run.number("leaderless_us") < SECOND / 10);
-            assert_eq!(kafka(preset, "", &script, 14).get("servers.0.in_sync"), "1 2 3", "it registers at once");
+            assert_eq!(
+                kafka(preset, "periodic_checks: false", &script, 14).get("servers.0.in_sync"),
+                "1 2 3",
+                "it registers at once"
+            );
             assert_eq!(kafka(preset, "controlled_shutdown: false", &script, 11).number("requests.written"), 0);
         }
     }
@@ -95,6 +100,37 @@ fn leader_does_not_ask_to_add_a_fenced_follower() {
         assert_eq!(kafka(preset, "", script, 90).sent_count("alter_isr"), 0, "{preset}");
         let healed = kafka(preset, "", script, 98);
         assert_eq!((healed.sent_count("alter_isr"), healed.get("servers.0.in_sync")), (1, "1 2 3".into()), "{preset}");
-        assert!(kafka(preset, "skip_fenced_followers: false", script, 90).sent_count("alter_isr") > 90, "{preset}");
+        let eager = kafka(preset, "skip_fenced_followers: false, bump_epoch_on_shrink: false", script, 90);
+        assert!(eager.sent_count("alter_isr") > 90, "{preset}");
     }
+}
+
+/// Kafka 4.1's `QuorumController` looks for stale brokers every 1,125 ms, and for preferred leaders every 300 s.
+#[test]
+fn kafka_4_checks_on_a_schedule_from_the_start_of_the_controller() {
+    let takeovers = |settings, earlier: &str| {
+        let run =
+            kafka("kafka_4", settings, &format!("{earlier} {{ at: 250s, crash: 1 }}, {{ at: 270s, restart: 1 }}"), 600);
+        [1, 2].map(|index| run.number(&format!("leaders.{index}.from_us")) / (SECOND / 10))
+    };
+    assert_eq!(takeovers("", ""), [2_598, 3_000]);
+    assert_eq!(takeovers("", "{ at: 49s, crash: S1 }, { at: 50s, restart: S1 },"), [2_592, 3_500]);
+    assert_eq!(takeovers("periodic_checks: false", ""), [2_590, 5_590]);
+}
+
+/// Fencing doesn't remove a broker from Kafka 4.1's `BrokerHeartbeatTracker`.
+#[test]
+fn kafka_4_refuses_a_restarted_broker_until_its_old_session_has_run_out() {
+    let script = "{ at: 10s, step_down: 1 }, { at: 11s, crash: 1 }, { at: 12s, restart: 1 }";
+    assert_eq!([19, 21].map(|until| kafka("kafka_4", "", script, until).get("servers.0.in_sync")), ["2 3", "1 2 3"]);
+}
+
+#[test]
+fn zookeeper_mode_raises_the_epoch_for_a_dead_follower_without_a_failover() {
+    let script = "{ at: 10s, crash: 3 }, { at: 11s, request: x=1 }, { at: 60s, crash: 1 }";
+    let run = kafka("kafka_zookeeper", "", script, 50);
+    assert_eq!([run.node_field(1, "epoch"), run.get("requests.written"), run.get("failovers.1")], ["2", "1", ""]);
+    assert_eq!(run.assert_no_violations().leader_history(), [1]);
+    assert_eq!(kafka("kafka_zookeeper", "", script, 100).node_field(2, "epoch"), "3");
+    assert_eq!(kafka("kraft", "", script, 100).node_field(2, "epoch"), "2");
 }

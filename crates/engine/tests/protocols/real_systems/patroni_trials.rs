@@ -24,7 +24,7 @@ pub fn start_ms(seed: u64) -> u64 {
 pub fn scenario(settings: &str, faults: &[&str], seed: u64) -> String {
     let faults: Vec<String> = faults.iter().map(|fault| format!("{{ after: {fault} }}")).collect();
     format!(
-        "{{ algorithm: lease, nodes: 3, seed: {seed}, network: {{ latency: [1ms, 5ms] }},
+        "{{ algorithm: lease, nodes: 3, seed: {seed}, network: {{ latency: [1ms, 5ms], transport: tcp }},
         settings: {{ preset: patroni, {settings} }}, regions: {{ a: [1], b: [2], c: [3] }},
         initial: {{ 2: {{ down: true }}, 3: {{ down: true }} }},
         script: [{{ at: [11s, 20s], restart: 2 }}, {{ at: [11s, 20s], restart: 3 }}, {{ at: {}ms, heal: true }}, {}] }}",

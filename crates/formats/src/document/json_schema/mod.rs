@@ -105,7 +105,7 @@ fn top_level_field(name: &str) -> Value {
             json!({ "type": ["array", "string"] }),
         ),
         "wires" => (
-            "`latency` (10 to 20 ms by default), `loss` and `duplicate` for all links, and the `disk` write latency. `tail` adds latency spikes, with a `probability` and a `latency`.",
+            "`latency` (10 to 20 ms by default), `loss` and `duplicate` for all links, and the `disk` write latency. `tail` adds latency spikes, with a `probability` and a `latency`. `transport: tcp` resends lost packets.",
             reference("network"),
         ),
         "pauses" => (

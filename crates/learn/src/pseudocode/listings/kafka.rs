@@ -39,6 +39,7 @@ const LINES: &[Line] = &[
         .rules("A-13")
         .when(&[Noted(&[NoteKind::LeftElr])]),
     line("  if it wants to shut down: end its session now, as if it had expired")
+        .wordings(&[(On("periodic_checks"), "if it wants to shut down: treat it as dead now, but let its session run out")])
         .requires(On("controlled_shutdown"))
         .rules("A-11")
         .when(&[Rule("A-11")]),
@@ -61,13 +62,16 @@ const LINES: &[Line] = &[
         .rules("A-1")
         .when(&[Received("beat"), Sent("state")])
         .routine(),
-    line("controller, when a session may have expired:").when(&[Timer("beat"), If(|s| !s.me.is_node())]),
+    line("controller, when a session may have expired:")
+        .wordings(&[(AllOf(&[On("periodic_checks"), Off("through_zookeeper")]), "controller, eight times per session timeout:")])
+        .when(&[Timer("beat"), If(|s| !s.me.is_node())]),
     line("  remove dead brokers from the ISR, but never its last member")
         .wordings(&[(ELR, "remove dead brokers from the ISR one at a time, even its last member")])
         .rules("A-2")
         .routine_unless(isr_changed),
     line("  if the leader is dead: elect a new one").rules("A-2").when(&[Noted(ELECTED)]).shows(expired_leader),
     line("  else if the ISR changed: version += 1; write the state to disk; then send it to all brokers")
+        .wordings(&[(On("bump_epoch_on_shrink"), "else if the ISR changed: leaderEpoch += the number removed; version += 1; write the state to disk; then send it to all brokers")])
         .rules("A-2")
         .when(&[If(isr_changed), Not(&Noted(ELECTED))]),
     line("  write to disk that those sessions have ended").requires(On("durable_registrations")).rules("A-2").routine(),
@@ -150,6 +154,10 @@ const LINES: &[Line] = &[
         .rules("A-8")
         .when(&[Sent("fenced")])
         .routine(),
+    line("  if I lead and the epoch rose only because followers died: keep leading in leaderEpoch, and skip the rest")
+        .requires(On("bump_epoch_on_shrink"))
+        .rules("A-7")
+        .when(&[Noted(&[NoteKind::EpochRaised])]),
     line("  if leader = me: lead in leaderEpoch; if the epoch is new, forget the followers' offsets")
         .rules("A-7")
         .when(&[Noted(&[NoteKind::StartedLeading])])

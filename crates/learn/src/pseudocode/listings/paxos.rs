@@ -162,7 +162,7 @@ const LINES: &[Line] = &[
         .when(&[If(gave_up), Not(&Rule("P-15"))])
         .shows(why_gave_up),
     line("    as leader, ignore Nacks while the other acceptors still form a majority")
-        .requires(AllOf(&[MULTI, Off("leases")]))
+        .requires(AllOf(&[MULTI, Off("leases"), On("tolerate_nacks")]))
         .rules("P-11")
         .when(&[Received("nack"), Rule("P-11"), Reason("already_promised")])
         .routine(),

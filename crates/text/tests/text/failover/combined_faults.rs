@@ -130,3 +130,9 @@ fn an_obstacle_that_outlasts_the_detection_is_told_after_it() {
     let script = "at: 1s, crash: 4; at: 1s, crash: 1; at: 1s, crash: 5; at: 1300ms, restart: 1";
     assert_tells(&play("zab", script, 4), &["noticed after", "Blocked for 300 ms, until", "N3 won"]);
 }
+
+#[test]
+fn a_leader_that_tolerates_nacks_is_said_to_be_rejected() {
+    let fields = "paxos, nodes: 3, first_leader: 1, settings: { preset: cocagne }";
+    assert_tells(&play(fields, "at: 16s, cut: { from: 1, to: 3 }", 40), &["N1 is rejected by N2"]);
+}

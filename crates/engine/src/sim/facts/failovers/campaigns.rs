@@ -7,7 +7,7 @@ use super::{Attempt, Choice, Defeat, Failover, Head, Mark};
 use crate::sim::facts::step::has_purpose;
 use crate::sim::facts::{Candidacies, Candidacy, Motive, Step};
 use crate::sim::network::message::{Purpose, Shape};
-use crate::sim::{Flight, Node, NodeSet, ProcessId, QuorumKind, Role, Simulation, Term};
+use crate::sim::{Flight, FlightState, Node, NodeSet, Note, ProcessId, QuorumKind, Role, Simulation, Term};
 
 /// In a busier network, searching the messages would slow every step, so any voter that has not refused may yet agree.
 const MAX_SEARCHED_FLIGHTS: usize = 1_024;
@@ -23,13 +23,14 @@ impl Failover {
         candidacies: &Candidacies,
         is_new: bool,
     ) {
-        for node in sim.topology().nodes().filter(|&node| is_new || step.is_action() || step.process == Some(node)) {
+        let may_repair = step.is_action() || matches!(step.notes[..], [Note::Retransmitted { .. }]);
+        for node in sim.topology().nodes().filter(|&node| is_new || may_repair || step.process == Some(node)) {
             let has_deposed = step
                 .delivery
                 .is_some_and(|it| it.message.from == node && has_purpose(sim, it.message.kind, Purpose::Candidacy));
             let is_current = |one: &&Candidacy| {
                 let is_revived =
-                    step.is_action() && self.attempts.iter().all(|it| (it.node, it.candidacy) != (node, one.step));
+                    may_repair && self.attempts.iter().all(|it| (it.node, it.candidacy) != (node, one.step));
                 one.step == Mark::now(sim).event
                     || is_new && has_deposed
                     || (is_new || is_revived) && can_still_win(sim, one)
@@ -156,7 +157,12 @@ fn possible_votes(sim: &dyn Simulation, candidacy: &Candidacy) -> NodeSet {
     if sim.kernel().flights.len() > MAX_SEARCHED_FLIGHTS {
         return candidacy.votes | (sim.node(candidacy.node).connected_nodes() - candidacy.refusers());
     }
-    let arriving = sim.messages_in_flight().filter(|flight| !sim.node(flight.message.to).is_down());
+    let is_under_way = |flight: &Flight| {
+        flight.state == FlightState::InFlight
+            || flight.state == FlightState::Stalled && !sim.network().is_severed(flight.message.from, flight.message.to)
+    };
+    let arriving =
+        sim.undelivered_messages().filter(|flight| is_under_way(flight) && !sim.node(flight.message.to).is_down());
     let pending: NodeSet = arriving.filter_map(|flight| voter_of(sim, candidacy, flight)).collect();
     candidacy.votes | pending | candidacy.granted.nodes().filter(|&voter| is_writing(sim, voter)).collect()
 }

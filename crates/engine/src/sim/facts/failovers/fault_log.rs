@@ -67,20 +67,24 @@ impl FaultLog {
         match &self.current {
             Some(fault) if matches!(fault.action.fault, Fault::Deliver(_) | Fault::Hold(_) | Fault::Flush(_)) => return,
             Some(fault) => remember(&mut self.recent, fault.clone()),
-            None if step.is_random_pause() => {}
+            None if step.is_random_pause() || sim.network().config.tcp && sim.kernel().changes.role_states => {}
             None => return,
         }
         let breaks = Arc::make_mut(&mut self.breaks);
         breaks.resize(sim.topology().process_count().pow(2), None);
         for ((from, to), entry) in pairs(sim).zip(breaks) {
-            let is_broken = if from == to { !sim.node(from).is_up() } else { sim.network().is_cut(from, to) };
+            let is_broken = if from == to { !sim.node(from).is_up() } else { sim.network().is_blocked(from, to) };
             let is_pause = from == to && sim.node(from).status() == Status::Paused;
             match entry.as_mut().filter(|known| known.until.is_none()) {
                 Some(known) if !is_broken => {
                     known.until = Some(sim.now());
-                    known.repair = self.current.clone();
+                    known.repair = known.repair.take().or(self.current.clone());
                 }
-                Some(known) if known.is_pause == is_pause => {}
+                // The break outlasts its repair until TCP retransmits.
+                Some(known) if from != to && !sim.network().is_severed(from, to) => {
+                    known.repair = known.repair.take().or(self.current.clone());
+                }
+                Some(known) if known.is_pause == is_pause && known.repair.is_none() => {}
                 _ if is_broken => {
                     *entry = Some(Break {
                         from: sim.now(),
@@ -118,7 +122,7 @@ impl FaultLog {
     pub(super) fn repairing(&self, sim: &dyn Simulation, links: Links, since: Micros) -> Faults {
         let mut repairs = Faults::default();
         self.visit(sim, links, &mut |entry, _| {
-            repairs.add(entry.repair.as_ref().filter(|_| entry.until >= Some(since)))
+            repairs.add(entry.repair.as_ref().filter(|_| entry.until.is_none_or(|until| until >= since)))
         });
         repairs
     }
@@ -228,7 +232,7 @@ impl FaultLog {
         let network = sim.network();
         let is_lossy =
             |(from, to)| links(from, to) && network.link(from, to).overrides.loss.unwrap_or(network.config.loss) > 0;
-        if sim.uses_connections() && pairs(sim).any(is_lossy) {
+        if (network.config.tcp || sim.uses_connections()) && pairs(sim).any(is_lossy) {
             return (Silence::Retransmitted, Faults::of(self.latest(&|action| sets_loss(sim, &action.fault, links))));
         }
         (Silence::Late, Faults::of(self.latest(&|action| changes_timing(sim, action, links, since))))

@@ -37,6 +37,8 @@ pub enum Obstacle {
     },
     /// No running node reaches the service.
     ServiceUnreachable,
+    /// The links that a node needs have healed, but TCP has yet to retransmit on them.
+    Backoff,
     /// The servers that could win all vote for this one, which can't reach a quorum.
     UnreachableFavorite(ProcessId),
     /// The `favorite` needs the `undecided` servers to join it, but each of them hears too few votes to know that it won.
@@ -79,6 +81,7 @@ impl Obstacle {
             Obstacle::UnreachableFavorite(_) => "unreachable_favorite",
             Obstacle::UnconfirmedFavorite { .. } => "unconfirmed_favorite",
             Obstacle::AbsentWinner { .. } => "absent_winner",
+            Obstacle::Backoff => "tcp_backoff",
             Obstacle::Bypassed(_) => "bypassed",
             Obstacle::LockDelay(_) => "lock_delay",
             Obstacle::Failsafe => "failsafe",
@@ -109,6 +112,9 @@ impl Obstacle {
         }
         if sim.nodes().all(|node| !node.is_up()) {
             return Some(Obstacle::NoneRunning);
+        }
+        if sim.network().config.tcp && sim.topology().nodes().any(|node| has_intact_links(sim, node)) {
+            return Some(Obstacle::Backoff);
         }
         if sim.has_service() {
             let is_up = sim.topology().servers().any(|server| reaches_working_server(sim, server));
@@ -166,6 +172,17 @@ pub(super) fn can_compete(sim: &dyn Simulation, node: ProcessId) -> bool {
     }
 }
 
+/// Whether `node` could compete if TCP retransmitted at once.
+fn has_intact_links(sim: &dyn Simulation, node: ProcessId) -> bool {
+    let topology = sim.topology();
+    let reaches = |from, to| sim.node(from).is_up() && sim.node(to).is_up() && sim.network().is_intact(from, to);
+    if sim.has_service() {
+        let peers = |server| topology.servers().filter(|&peer| reaches(server, peer)).count();
+        return topology.servers().any(|server| reaches(node, server) && 2 * peers(server) > topology.servers.into());
+    }
+    sim.members_of(node).may_vote(node) && sim.is_quorum(node, sim.nodes_where(|peer| reaches(node, peer.id())))
+}
+
 /// Whether `node` can compete, or can at least disturb a node that can.
 pub(super) fn takes_part(sim: &dyn Simulation, node: ProcessId) -> bool {
     let is_heard = || sim.nodes().any(|other| other.hears(node) && can_compete(sim, other.id()));
@@ -176,9 +193,10 @@ pub(super) fn takes_part(sim: &dyn Simulation, node: ProcessId) -> bool {
 impl Failover {
     pub(super) fn update_stall(&mut self, sim: &dyn Simulation, log: &FaultLog) {
         let Some(obstacle) = Obstacle::find(sim, self) else { return self.end_stall(sim, log) };
-        // The wait for a winner is a phase of its own.
-        if matches!(obstacle, Obstacle::AbsentWinner { .. })
-            && self.current_stall().is_some_and(|stall| stall.obstacle.id() != obstacle.id())
+        // The waits for a winner and for TCP are phases of their own.
+        if let Some(stall) = self.current_stall().filter(|stall| stall.obstacle.id() != obstacle.id())
+            && (matches!(obstacle, Obstacle::AbsentWinner { .. } | Obstacle::Backoff)
+                || stall.obstacle == Obstacle::Backoff)
         {
             self.end_stall(sim, log);
         }
@@ -196,7 +214,7 @@ impl Failover {
             return;
         }
         let mut faults = obstacle.faults(sim, log).unwrap_or_default();
-        faults.add(log.current.as_ref());
+        faults.add(log.current.as_ref().filter(|_| obstacle != Obstacle::Backoff));
         // Some obstacles show only in the election that they make fail.
         let doomed = self
             .attempts

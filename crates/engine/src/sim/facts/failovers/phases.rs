@@ -20,6 +20,8 @@ pub enum PhaseKind {
     Detection,
     /// No node could take over.
     Blocked,
+    /// The network had healed, but TCP had yet to retransmit.
+    Backoff,
     FailedAttempt,
     /// The wait for the next attempt.
     Retry,
@@ -49,6 +51,7 @@ impl PhaseKind {
             PhaseKind::Detection => "detection",
             PhaseKind::Blocked => "blocked",
             PhaseKind::FailedAttempt => "failed_attempt",
+            PhaseKind::Backoff => "tcp_backoff",
             PhaseKind::Retry => "retry",
             PhaseKind::Election => "election",
             PhaseKind::Unanswered(_) => "unanswered",
@@ -152,6 +155,7 @@ impl Facts<'_> {
         for stall in &failover.stalls {
             let kind = match stall.obstacle {
                 Obstacle::AbsentWinner { winner, .. } => PhaseKind::Unanswered(winner.into()),
+                Obstacle::Backoff => PhaseKind::Backoff,
                 _ => PhaseKind::Blocked,
             };
             add(kind, stall.began.at, stall.ended.map_or(end, |mark| mark.at));
@@ -159,8 +163,8 @@ impl Facts<'_> {
         // A wait in an attempt that failed is part of that attempt.
         let last_defeat = failover.last_defeat().unwrap_or_default().at;
         for wait in &failover.waits {
-            let is_outside_attempts =
-                wait.kind == PhaseKind::Retry || failover.detection.is_some_and(|it| wait.until <= it.mark.at);
+            let is_outside_attempts = matches!(wait.kind, PhaseKind::Retry | PhaseKind::Backoff)
+                || failover.detection.is_some_and(|it| wait.until <= it.mark.at);
             add(wait.kind, if is_outside_attempts { wait.from } else { wait.from.max(last_defeat) }, wait.until);
         }
         if let (Some(from), Some(detection)) = (failover.countdown.from, failover.detection)

@@ -1,7 +1,6 @@
 //! Drops, duplicates, delays or immediately delivers messages in flight.
 
 use super::ActionResult;
-use crate::sim::event_queue::QueueItem;
 use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
 use crate::sim::sort_by_key;
@@ -44,7 +43,8 @@ impl<P: Protocol> World<P> {
         for &index in &flights {
             let flight = self.kernel.flights[index as usize];
             let message = flight.message;
-            if flight.transport == Transport::Connection && flight.state != FlightState::InFlight {
+            let awaits_tcp = flight.state == FlightState::Stalled && self.kernel.network.config.tcp;
+            if flight.transport == Transport::Connection && flight.state != FlightState::InFlight && !awaits_tcp {
                 // The message is stalled on a cut connection, or was already lost along with an earlier one.
                 continue;
             }
@@ -110,7 +110,7 @@ impl<P: Protocol> World<P> {
                 self.lose_flight(later, to, LossReason::ConnectionReset);
             }
         }
-        self.reset_connection(from, to, flight.transport);
+        self.reset_connection(from, to);
     }
 
     pub(super) fn duplicate(&mut self, index: u32) {
@@ -140,7 +140,7 @@ impl<P: Protocol> World<P> {
         let at = at.min(END_OF_TIME);
         self.kernel.note_latency(&flight.message, at - flight.sent_at);
         if flight.transport == Transport::Datagram {
-            return self.reschedule(index, at);
+            return self.kernel.reschedule(index, at);
         }
         // Preserve FIFO order: earlier messages can't arrive after this one, and later ones can't arrive before it.
         let (from, to, nth) = (flight.message.from, flight.message.to, flight.message.nth);
@@ -148,17 +148,9 @@ impl<P: Protocol> World<P> {
             let entry = &self.kernel.flights[other as usize];
             let (sent_earlier, arrives_at) = (entry.message.nth <= nth, entry.arrives_at);
             if sent_earlier && arrives_at > at || !sent_earlier && arrives_at <= at || other == index {
-                self.reschedule(other, at);
+                self.kernel.reschedule(other, at);
             }
         }
         self.kernel.network.hold_until(from, to, at);
-    }
-
-    pub(super) fn reschedule(&mut self, index: u32, at: Micros) {
-        let flight = &mut self.kernel.flights[index as usize];
-        flight.arrives_at = at;
-        flight.state = FlightState::InFlight;
-        self.kernel.queue.push(at, QueueItem::Arrival { flight: index });
-        self.kernel.changes.network = true;
     }
 }

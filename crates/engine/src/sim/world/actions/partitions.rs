@@ -5,7 +5,7 @@ use super::{ActionResult, NO_SUCH_TARGET};
 use crate::sim::protocol::Protocol;
 use crate::sim::sort_by_key;
 use crate::sim::world::World;
-use crate::sim::{FlightState, ProcessId, Reason, Target};
+use crate::sim::{ProcessId, Reason, Target};
 
 const ALL_ON_ONE_SIDE: Reason = Reason("all_on_one_side");
 
@@ -15,12 +15,8 @@ impl<P: Protocol> World<P> {
             return;
         }
         self.kernel.changes.network = true;
-        if cut {
-            return;
-        }
-        for index in self.kernel.flights_on_link(from, to, FlightState::Stalled) {
-            let at = self.kernel.network.reserve_arrival(from, to, self.kernel.now);
-            self.reschedule(index, at);
+        if !cut && self.kernel.network.next_retransmission(from, to).is_none() {
+            self.kernel.release_backlog(from, to);
         }
     }
 

@@ -60,7 +60,7 @@ impl FailoverTracker {
         if !has_no_ranking(sim) {
             return None;
         }
-        let is_cut_off = |node| sim.network().is_cut(leader, node);
+        let is_cut_off = |node| sim.network().is_blocked(leader, node);
         if let Some(node) = news.winner.filter(|&node| node != leader && (is_same_race || is_cut_off(node))) {
             return Some(Aftermath::OtherWinner(node));
         }

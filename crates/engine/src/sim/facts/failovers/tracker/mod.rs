@@ -158,7 +158,7 @@ impl FailoverTracker {
             && !step.is_routine(sim)
         {
             let previous = std::mem::replace(&mut self.holder, find_holder(sim));
-            news.passes_turn = previous != self.holder;
+            news.passes_turn = previous != self.holder && !matches!(step.notes[..], [Note::EpochRaised { .. }]);
             means = previous
                 .filter(|_| news.passes_turn)
                 .and_then(|(node, _)| (sim.failover_rules().dismissal)(sim, step, node));

@@ -82,7 +82,7 @@ impl FailoverTracker {
         let unaware = match cause.problem {
             Problem::Joined(node) if cause.faults.is_empty() => Some(node),
             Problem::Unheard(node, _) if suspicion.is_some_and(|it| it.leader != leader) => {
-                sim.network().is_cut(leader, node).then_some(node)
+                sim.network().is_blocked(leader, node).then_some(node)
             }
             _ => None,
         };

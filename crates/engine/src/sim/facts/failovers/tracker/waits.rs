@@ -4,7 +4,7 @@ use super::{FailoverTracker, News};
 use crate::sim::facts::Step;
 use crate::sim::facts::failovers::obstacle::takes_part;
 use crate::sim::facts::failovers::{Failover, Phase, PhaseKind};
-use crate::sim::{NodeSet, ProcessId, Simulation};
+use crate::sim::{NodeSet, Note, ProcessId, Simulation};
 
 impl FailoverTracker {
     /// Adds the wait that ends with this step, if there is one.
@@ -15,6 +15,7 @@ impl FailoverTracker {
         if step.has_election_delivery(sim) {
             self.last_election_delivery = sim.now();
         }
+        self.update_backoff(failover, sim, step, news);
         let Some(node @ ProcessId::Node(_)) = step.process else { return };
         self.awaited.resize(sim.topology().nodes.into(), NodeSet::default());
         let awaited = &mut self.awaited[sim.topology().slot(node)];
@@ -30,5 +31,24 @@ impl FailoverTracker {
         let receivers: NodeSet = step.sent.iter().map(|&(.., to)| to).filter(|to| to.is_node()).collect();
         let asked = receivers - sender;
         *awaited = if asked.is_empty() { *awaited - sender } else { asked };
+    }
+
+    /// Adds the time for which TCP has kept the old leader silent after a repair, once that silence ends or is noticed.
+    fn update_backoff(&self, failover: &mut Failover, sim: &dyn Simulation, step: &Step, news: &News) {
+        let (Some(leader), Some(process)) = (failover.previous, step.process) else { return };
+        let peer = match step.notes[..] {
+            [Note::Retransmitted { peer }] if failover.detection.is_none() && process == leader => peer,
+            _ if news.detection.is_some()
+                && news.detection == failover.detection
+                && sim.network().is_backing_off(leader, process) =>
+            {
+                process
+            }
+            _ => return,
+        };
+        let repairs = self.log.repairing(sim, &|from, to| (from, to) == (leader, peer), sim.now());
+        if let Some(repair) = repairs.all().last().filter(|_| sim.node(leader).is_up()) {
+            failover.add_wait(Phase { kind: PhaseKind::Backoff, from: repair.mark.at, until: sim.now() });
+        }
     }
 }
