@@ -452,6 +452,7 @@ failover-cost-nothing-lost =
 failover-cost-lingers =
     { $state ->
         [paused] { $leader } ist pausiert und weiß nichts von seiner Ablösung.
+        [backoff] { $leader } hält sich noch für den Leader: Die Verbindungen stehen wieder, aber TCP hat noch nicht neu gesendet.
         [writing] { $leader } handelt weiter als Leader, und nichts hält ihn auf.
         [fenced] { $leader } hält sich noch für den Leader, aber Fencing stoppt seine Schreibvorgänge.
         [rejected] { $leader } wird von { $nodes } abgelehnt, tritt aber erst zurück, wenn eine Mehrheit ablehnt.

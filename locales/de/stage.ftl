@@ -457,6 +457,7 @@ stage-link-cut = Verbindung zwischen { $a } und { $b }, in beide Richtungen getr
 stage-link-cut-one-way = Verbindung zwischen { $a } und { $b }, { $from } erreicht { $to } nicht
 stage-link-slow = Verbindung zwischen { $a } und { $b }, hohe Latenz
 stage-link-lossy = Verbindung zwischen { $a } und { $b }, Paketverlust
+stage-link-stalled = Verbindung zwischen { $a } und { $b }, wartet auf die Wiederholung durch TCP
 
 ## Screen reader descriptions of nodes
 

@@ -452,6 +452,7 @@ failover-cost-nothing-lost =
 failover-cost-lingers =
     { $state ->
         [paused] { $leader } is paused, and doesn't know that it was replaced.
+        [backoff] { $leader } still thinks it leads: its links have healed, but TCP has yet to retransmit.
         [writing] { $leader } still acts as leader, and nothing stops it.
         [fenced] { $leader } still thinks it leads, but fencing stops its writes.
         [rejected] { $leader } is rejected by { $nodes }, but steps down only if a majority rejects it.

@@ -469,6 +469,7 @@ stage-link-cut = Link between { $a } and { $b }, cut in both directions
 stage-link-cut-one-way = Link between { $a } and { $b }, { $from } cannot reach { $to }
 stage-link-slow = Link between { $a } and { $b }, high latency
 stage-link-lossy = Link between { $a } and { $b }, packet loss
+stage-link-stalled = Link between { $a } and { $b }, waiting for TCP to retransmit
 
 ## Screen reader descriptions of nodes
 

@@ -47,3 +47,11 @@ fn a_report_says_each_thing_once_and_counts_one_node() {
     assert_eq!(report.matches("no failover is possible").count(), 1, "{report}");
     assert!(text("{algorithm: lease, nodes: 1}").starts_with("Lease, 1 node, "));
 }
+
+#[test]
+fn the_timeline_says_when_tcp_notices_a_heal() {
+    let scenario = "{ algorithm: raft, nodes: 3, network: { transport: tcp }, \
+        script: [{ at: 1s, isolate: leader }, { at: 5s, heal: true }] }";
+    let text = crate::limits::output(&["run", "-", "--text"], scenario);
+    assert_eq!(text.matches("TCP retransmission to").count(), 2, "{text}");
+}

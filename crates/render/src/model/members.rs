@@ -91,4 +91,6 @@ pub struct LinkModel {
     pub cut_b_to_a: bool,
     pub slow: bool,
     pub lossy: bool,
+    /// Whether the link has healed, but waits for TCP to retransmit.
+    pub stalled: bool,
 }

@@ -120,6 +120,7 @@ pub fn link_models(sim: &dyn Simulation) -> Vec<LinkModel> {
                 cut_b_to_a: b_to_a.cut,
                 slow: is_slow(a_to_b.overrides) || is_slow(b_to_a.overrides),
                 lossy: is_lossy(a_to_b.overrides) || is_lossy(b_to_a.overrides),
+                stalled: sim.network().is_backing_off(a, b),
             });
         }
     }
@@ -174,6 +175,19 @@ mod tests {
         let scene = Scene::from_sim(sim.as_ref());
         assert!(find_node(&scene, leader).wiped);
         assert_eq!(log_length(sim.as_ref()), Some(0));
+    }
+
+    #[test]
+    fn a_healed_link_is_stalled_until_tcp_retransmits() {
+        let mut scenario = Scenario::new(Algorithm::first());
+        scenario.network.tcp = true;
+        let mut sim = scenario.open().expect("opens");
+        sim.inject(Initiator::User, &Fault::Isolate(Target::Process(ProcessId::Node(1))));
+        sim.run_until(5 * SECOND);
+        sim.inject(Initiator::User, &Fault::Heal);
+        assert_eq!(link_models(sim.as_ref()).iter().filter(|link| link.stalled).count(), 4);
+        sim.run_until(15 * SECOND);
+        assert!(link_models(sim.as_ref()).iter().all(|link| !link.stalled));
     }
 
     #[test]

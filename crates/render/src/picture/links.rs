@@ -45,6 +45,7 @@ impl LinkView {
             (true, true) => t!("stage-link-cut", a, b),
             (true, false) => link_cut_one_way(&a, &b, [&a, &b]),
             (false, true) => link_cut_one_way(&a, &b, [&b, &a]),
+            _ if self.model.stalled => t!("stage-link-stalled", a, b),
             _ if self.model.slow => t!("stage-link-slow", a, b),
             _ if self.model.lossy => t!("stage-link-lossy", a, b),
             _ => t!("stage-link-healthy", a, b),
@@ -54,7 +55,7 @@ impl LinkView {
 
 impl LinkModel {
     pub(super) fn is_faulty(&self) -> bool {
-        self.cut_a_to_b || self.cut_b_to_a || self.slow || self.lossy
+        self.cut_a_to_b || self.cut_b_to_a || self.slow || self.lossy || self.stalled
     }
 }
 
@@ -105,13 +106,22 @@ pub(super) fn link_views(context: Context, focus: &[ProcessId]) -> Vec<LinkView>
         let merged = state.scene.links.iter().filter(is_to_hub).copied().reduce(|all, link| LinkModel {
             cut_a_to_b: all.cut_a_to_b && link.cut_a_to_b,
             cut_b_to_a: all.cut_b_to_a && link.cut_b_to_a,
+            stalled: all.stalled || link.stalled,
             slow: all.slow || link.slow,
             // A client that reaches only some of the servers has an unreliable link to the service.
             lossy: all.lossy || link.lossy || (all.cut_a_to_b, all.cut_b_to_a) != (link.cut_a_to_b, link.cut_b_to_a),
             ..all
         });
         merged.into_iter().for_each(|link| add(link, !arrangement.is_crowded() || focus.contains(&process)));
-        let healthy = |b| LinkModel { a: process, b, cut_a_to_b: false, cut_b_to_a: false, slow: false, lossy: false };
+        let healthy = |b| LinkModel {
+            a: process,
+            b,
+            cut_a_to_b: false,
+            cut_b_to_a: false,
+            slow: false,
+            lossy: false,
+            stalled: false,
+        };
         let notable_write = state.store.as_ref().and_then(|store| store.notable_write());
         let has_verdict = notable_write.is_some_and(|write| write.writer == process);
         if arrangement.has_store && state.system.is_none() && (is_leader(process) || node.is_late_writer || has_verdict)
@@ -209,7 +219,7 @@ pub(super) fn link_view(context: Context, model: LinkModel, is_lit: bool, is_sel
         let open = blocked.reversed().shifted(LANE_PX);
         [line(open, "st-link"), arrow(open)].into_iter().chain(stub(blocked.shifted(LANE_PX), at)).collect()
     };
-    let is_plain = !is_selected && !model.lossy && (!model.slow || !state.sites.is_empty());
+    let is_plain = !is_selected && !model.lossy && !model.stalled && (!model.slow || !state.sites.is_empty());
     let color = |node| state.find(node).and_then(|(_, facts)| facts.color);
     let marks = match (model.cut_a_to_b, model.cut_b_to_a) {
         (true, true) => [stub(route, at), stub(route.reversed(), 1.0 - at)].concat(),
@@ -220,7 +230,7 @@ pub(super) fn link_view(context: Context, model: LinkModel, is_lit: bool, is_sel
         (false, false) => {
             let class = match () {
                 () if !is_lit => "st-link st-unlit",
-                () if model.lossy => "st-link st-lossy",
+                () if model.lossy || model.stalled => "st-link st-lossy",
                 () if model.slow => "st-link st-slow",
                 () if is_in_use(context, a, b) => "st-link",
                 () => "st-link st-idle",

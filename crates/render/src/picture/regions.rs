@@ -28,7 +28,7 @@ impl StageState {
         }
         for link in self.scene.links.iter().filter(|link| link.b.is_node() && group_of(link.a) != group_of(link.b)) {
             let is_cut = self.is_trunk_cut(&groups[group_of(link.a)], &groups[group_of(link.b)]);
-            if link.cut_a_to_b != is_cut || link.cut_b_to_a != is_cut || link.lossy && !is_cut {
+            if link.cut_a_to_b != is_cut || link.cut_b_to_a != is_cut || (link.lossy || link.stalled) && !is_cut {
                 return Vec::new();
             }
         }

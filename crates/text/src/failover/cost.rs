@@ -143,6 +143,7 @@ impl Teller<'_> {
             let rejected_by = self.sim.inspect(leader).rejected_by;
             let state = match self.sim.node(leader) {
                 node if !node.is_working() => "paused",
+                node if node.awaits_retransmission() => "backoff",
                 _ if self.sim.facts().can_write(leader) => "writing",
                 _ if self.sim.has_workload() && self.sim.is_store_fenced() && !self.sim.has_node_quorums() => "fenced",
                 _ if !rejected_by.is_empty() => "rejected",

@@ -171,6 +171,11 @@ impl Node<'_> {
         self.kernel().connected_nodes(self.id)
     }
 
+    /// Whether one of its links has healed, but waits for TCP to retransmit.
+    pub fn awaits_retransmission(self) -> bool {
+        self.sim.topology().processes().any(|peer| peer != self.id && self.sim.network().is_backing_off(self.id, peer))
+    }
+
     /// Whether the node is connected to a quorum, according to its own membership.
     pub fn reaches_quorum(self) -> bool {
         self.sim.is_quorum(self.id, self.connected_nodes())

@@ -80,6 +80,7 @@ fn describe_state(words: &Words, sim: &dyn Simulation) -> Vec<String> {
     }
     if sim.has_workload() {
         let stats = sim.store().stats;
+        lines.push(format!("Writes that the store has accepted: {}", stats.accepted));
         lines.push(format!("Stale writes to the store: {} rejected, {} accepted", stats.rejected, stats.corrupted));
     }
     let rows =

@@ -49,7 +49,8 @@ impl Arrow {
     fn link(&self, context: Context) -> Option<LinkView> {
         let End::Process(other) = self.other else { return None };
         let (cut_a_to_b, cut_b_to_a) = context.state.find(self.node)?.1.store_cut;
-        let to_store = LinkModel { a: self.node, b: other, cut_a_to_b, cut_b_to_a, slow: false, lossy: false };
+        let to_store =
+            LinkModel { a: self.node, b: other, cut_a_to_b, cut_b_to_a, slow: false, lossy: false, stalled: false };
         let mut model = context.state.link(self.node, other).copied().unwrap_or(to_store);
         // The delay between two regions is not a fault.
         model.slow &= context.state.sites.is_empty();

@@ -27,6 +27,18 @@ fn a_slow_recovery_is_put_down_to_the_backoff() {
 }
 
 #[test]
+fn the_backoff_explains_an_old_leader_after_healing() {
+    let player = play(&format!("raft, {CLUSTER}"), "at: 2s, isolate: leader; at: 10s, heal: true", 11);
+    assert_tells(&player, &["still thinks it leads: its links have healed"]);
+}
+
+#[test]
+fn an_appointment_that_follows_an_outdated_one_keeps_its_reason() {
+    let script = "at: 2s, partition: [[S1], [1], [2], [3]]; at: 12s, heal: true";
+    assert_tells(&play("kafka, nodes: 3, network: { transport: tcp }", script, 25), &["epoch 4", "in-sync replicas"]);
+}
+
+#[test]
 fn the_backoff_explains_a_timeout_after_healing() {
     let fields = format!("zab, settings: {{ preset: zookeeper }}, {CLUSTER}");
     let player = play(&fields, "at: 6s, isolate: leader; at: 14s, heal: true", 20);

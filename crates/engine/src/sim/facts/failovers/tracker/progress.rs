@@ -55,7 +55,11 @@ impl FailoverTracker {
         let Some(node) = news.winner.or_else(|| self.find_survivor(failover, sim, news)) else { return };
         failover.end_stall(sim, &self.log);
         failover.close_attempts(sim, node);
-        let chosen = self.choice.take().filter(|(chosen, _)| *chosen == node).map(|(_, choice)| choice);
+        // A broker can act on an outdated appointment first. The choice then explains its next win too.
+        let is_outdated =
+            self.holder.is_some_and(|(holder, term)| holder == node && Some(term) > sim.node(node).term());
+        let chosen = if is_outdated { self.choice.clone() } else { self.choice.take() };
+        let chosen = chosen.filter(|(chosen, _)| *chosen == node).map(|(_, choice)| choice);
         let choice = if news.winner.is_none() && !failover.is_reunion() {
             Some(Choice::Recovered(Faults::of(self.log.repairing(sim, &|_, _| true, failover.began.at).all().last())))
         } else if rules.counts_votes {
