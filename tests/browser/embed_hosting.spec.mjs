@@ -140,7 +140,7 @@ markdown = sys.stdin.read()
 prepared = "\n".join(conclave_fence.OpeningFences().run(markdown.split("\n")))
 opening, source = re.search('.{3}conclave opening="(.*)"\n((?s:.*?))\n${"```"}', prepared).groups()
 page = Object(url="split-vote/", src_uri="split-vote.md", content_string=markdown)
-md = Object(treeprocessors={"relpath": Object(file=page)}, preprocessors=["conclave"])
+md = Object(treeprocessors={"relpath": Object(file=page, config=Object(docs_dir="docs"))}, preprocessors=["conclave"])
 options = {}
 conclave_fence.validator("conclave", {"opening": opening}, options, {}, md)
 print(pkgutil.resolve_name(sys.argv[1])(source, "conclave", "conclave", options, md))`;
