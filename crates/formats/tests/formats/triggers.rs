@@ -101,12 +101,16 @@ fn an_action_can_wait_for_the_isr_to_change_for_several_brokers() {
     let (recording, cues) = story("kafka", &["at: 1s, isolate: 3", "at: 2s, isolate: 2", shrink]);
     let isr = |at| state_at(&recording, at, |sim| sim.facts().isr().map(NodeSet::len));
     assert_eq!((isr(cues[0].at - 1), isr(cues[0].at), cues[0].text.as_str()), (Some(2), Some(1), "Without N2"));
+    assert_survives_files_and_links(recording);
+}
 
-    // The Lab and the search run without a history, and from copies.
+/// The Lab and the search run without a history, and from copies.
+#[test]
+fn an_action_has_the_same_time_in_a_copy_without_a_history() {
+    let (recording, cues) = story("raft", &["at: 1s, isolate: leader", "when: detected, crash: 1, caption: x"]);
     let mut sim = recording.scenario.open().expect("opens").checkpoint();
     run_fast(sim.as_mut(), &mut Scheduler::new(&recording), &[], 10 * SECOND);
     assert_eq!(sim.node(ProcessId::Node(1)).status_since(), cues[0].at);
-    assert_survives_files_and_links(recording);
 }
 
 fn assert_survives_files_and_links(recording: Recording) {
