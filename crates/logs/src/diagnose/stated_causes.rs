@@ -21,6 +21,7 @@ impl Evidence<'_> {
                 Incident::LeaderChange => self
                     .stated_loss(finding)
                     .or_else(|| self.stated_handover(finding))
+                    .or_else(|| self.witnessed_handover(finding))
                     .or_else(|| self.requested_step_down(finding))
                     .or_else(|| self.stated_higher_term(finding)),
                 Incident::FailedElections { until: None, .. } => self.stated_obstacle(finding),
@@ -73,6 +74,15 @@ impl Evidence<'_> {
         let to = *self.stated(finding.at - SLACK, finding.at + SLACK, is_wanted).first()?.peers.first()?;
         let mut recent = self.log.events_between(finding.at - TRANSITION_WINDOW, finding.at).iter();
         let request = recent.rfind(|event| event.kind == LogEventKind::Handover { to: Some(to) })?;
+        Some((Cause::PlannedTransfer { to }, vec![request.line]))
+    }
+
+    /// A replica's line about a requested failover to the member that then took over.
+    fn witnessed_handover(&self, finding: &Finding) -> Option<Explanation> {
+        let successor = self.tenures.iter().find(|it| it.leader != finding.member && it.first_seen.at >= finding.at)?;
+        let to = successor.leader;
+        let mut symptoms = self.symptoms(finding.at - SLACK, successor.first_seen.at);
+        let (request, _) = symptoms.find(|(_, it)| it.kind == SymptomKind::FailoverRequested && it.peer == Some(to))?;
         Some((Cause::PlannedTransfer { to }, vec![request.line]))
     }
 

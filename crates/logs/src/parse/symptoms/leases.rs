@@ -63,6 +63,9 @@ pub const PATRONI: &[Pattern] = &[
     on("Cleaning up failover key after", "Cleaning up failover key after acquiring leader lock...", |cx, _| {
         cx.emit_symptom(SymptomKind::FailoverRequested, None)
     }),
+    on("..over: to {}, i am ", "manual failover: to pg2, i am pg3", |cx, [candidate, ..]| {
+        cx.emit_symptom(SymptomKind::FailoverRequested, Some(candidate))
+    }),
     on("waiting for leader to bootstrap", "waiting for leader to bootstrap", |cx, _| {
         cx.emit_symptom(SymptomKind::ElectionFailed, None)
     }),

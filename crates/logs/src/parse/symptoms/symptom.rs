@@ -53,7 +53,7 @@ pub enum SymptomKind {
     LockAcquired,
     /// A Patroni replica asked the peer for its state before it tried to acquire the lock, and got no answer.
     ProbeFailed(Failure),
-    /// The member that acquired the lock found a request for a switchover or a manual failover.
+    /// The member found a request for a switchover or a manual failover, to the peer or else to itself.
     FailoverRequested,
     /// The member's ZooKeeper session expired, which deletes its ephemeral znodes.
     SessionExpired,

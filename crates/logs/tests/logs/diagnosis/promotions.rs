@@ -87,3 +87,9 @@ fn a_pasted_member_without_a_name_is_not_taken_for_the_other() {
         assert_says(&diagnose(&text)["text"], &["lost leadership at 16:20:33.181", "took over at 16:20:45.530"]);
     }
 }
+
+#[test]
+fn a_bystander_names_the_switchover_that_it_saw() {
+    let log = conclave_test_support::repo::read("tests/golden/recordings/patroni-switchover/pg3.log");
+    assert_says(&diagnose(&log)["text"], &["planned", "pg2"]);
+}
