@@ -13,7 +13,7 @@ pub(super) struct ProtocolLines {
     has_ensemble_started: bool,
     /// Only the first error in custom code is listed.
     has_code_failed: bool,
-    /// The links that were waiting for TCP after the latest action. Their first retransmission is listed.
+    /// The senders and receivers that were waiting for TCP after the latest action. Their first retransmission is listed.
     healed_links: Vec<[ProcessId; 2]>,
 }
 
@@ -21,14 +21,17 @@ impl ProtocolLines {
     /// The line for the note in `event`, if it deserves one.
     pub fn describe_note(&mut self, words: &Words, simulation: &dyn Simulation, event: &Event) -> Option<String> {
         if matches!(event.kind, EventKind::Action { .. }) && simulation.network().config.tcp {
+            let network = simulation.network();
             let topology = simulation.topology();
             let links = topology.processes().flat_map(|one| topology.processes().map(move |other| [one, other]));
-            self.healed_links = links.filter(|&[a, b]| a < b && simulation.network().is_backing_off(a, b)).collect();
+            let is_waiting = |&[from, to]: &[ProcessId; 2]| {
+                from != to && network.is_backing_off(from, to) && network.next_retransmission(from, to).is_some()
+            };
+            self.healed_links = links.filter(is_waiting).collect();
         }
         let is_listed = match event.note()? {
             Note::Retransmitted { peer } => {
-                let link = [peer.min(event.process), peer.max(event.process)];
-                self.healed_links.extract_if(.., |healed| *healed == link).count() > 0
+                self.healed_links.extract_if(.., |healed| *healed == [event.process, peer]).count() > 0
             }
             Note::SessionOpened { session, .. } => {
                 self.session_owners.insert(session, event.process);

@@ -27,6 +27,14 @@ fn a_slow_recovery_is_put_down_to_the_backoff() {
 }
 
 #[test]
+fn a_late_claim_to_the_lease_is_not_a_failed_attempt() {
+    let fields = "lease, nodes: 3, settings: { preset: patroni }, network: { transport: tcp, latency: [1ms, 3ms] }";
+    let player = play(fields, "at: 25s, isolate: S1; at: 85s, heal: true", 180);
+    let failover = player.sim().facts().latest_failover().unwrap();
+    assert!(failover.win.is_some() && failover.defeats().count() == 0, "{:?}", failover.attempts);
+}
+
+#[test]
 fn the_backoff_explains_an_old_leader_after_healing() {
     let player = play(&format!("raft, {CLUSTER}"), "at: 2s, isolate: leader; at: 10s, heal: true", 11);
     assert_tells(&player, &["still thinks it leads: its links have healed"]);

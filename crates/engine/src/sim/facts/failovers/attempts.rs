@@ -5,7 +5,9 @@ use super::injected_faults::Faults;
 use super::{Failover, Mark, Phase, PhaseKind, Stall, higher_ids, highest_id};
 use crate::sim::facts::step::has_purpose;
 use crate::sim::network::message::Purpose;
-use crate::sim::{EventId, Flight, Micros, NodeSet, ProcessId, QuorumKind, Reason, Simulation, Term};
+use crate::sim::{
+    CoordinationState, EventId, Flight, Micros, NodeSet, ProcessId, QuorumKind, Reason, Simulation, Term,
+};
 
 /// More than a round in which every node of the largest cluster campaigns.
 const MAX_ATTEMPTS: usize = 64;
@@ -137,6 +139,13 @@ impl Failover {
             let since = sim.now().saturating_sub(2 * sim.failover_rules().timeout);
             attempt.faults = log.breaking(sim, &|from, to| from == node && (to == node || !to.is_node()), since);
             let has_restarted = sim.node(node).is_up() && sim.node(node).started_at() > since;
+            // A node that missed the answer to its claim takes its own lease again. Nothing has expired.
+            if let Some((_, term)) = holder.filter(|&(holder, _)| holder == node && !has_restarted)
+                && matches!(sim.service_record(), Some(CoordinationState::Lease { .. }))
+            {
+                attempt.term = Some(term);
+                return;
+            }
             attempt.defeat =
                 Some((Mark::now(sim), if has_restarted { Defeat::OldSession } else { Defeat::Unavailable }));
         }
