@@ -53,5 +53,6 @@ fn the_timeline_says_when_tcp_notices_a_heal() {
     let scenario = "{ algorithm: raft, nodes: 3, network: { transport: tcp }, \
         script: [{ at: 1s, isolate: leader }, { at: 5s, heal: true }] }";
     let text = crate::limits::output(&["run", "-", "--text"], scenario);
-    assert_eq!(text.matches("TCP retransmission to").count(), 4, "{text}");
+    // The old leader has sent to both peers, but only its successor has sent to it.
+    assert_eq!(text.matches("TCP retransmission to").count(), 3, "{text}");
 }
