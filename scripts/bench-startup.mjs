@@ -2,7 +2,7 @@
 /* global document, requestAnimationFrame */
 import { join } from "node:path";
 import { chromium } from "playwright-core";
-import { SLOW_4G, chromiumOptions } from "./chromium.mjs";
+import { chromiumOptions, openSlowPhone } from "./chromium.mjs";
 import { serve } from "./static_server.mjs";
 
 const ROUNDS = 7;
@@ -31,13 +31,7 @@ function markStartup([moves, controls]) {
 
 /** @returns {Promise<number[]>} The milliseconds from navigation to each of `MARKS`. */
 async function timeVisit() {
-  const context = await browser.newContext({ viewport: { width: 375, height: 812 } });
-  const page = await context.newPage();
-  // Starting the tab's process is not part of loading a page.
-  await page.goto(`${site.url}chunks.json`);
-  const session = await context.newCDPSession(page);
-  await session.send("Network.enable");
-  await session.send("Network.emulateNetworkConditions", SLOW_4G);
+  const page = await openSlowPhone(browser, site.url);
   await page.addInitScript(markStartup, MARKS);
   await page.goto(site.url, { waitUntil: "commit" });
   const times = [];
@@ -45,7 +39,7 @@ async function timeVisit() {
     const time = await page.waitForFunction((name) => performance.getEntriesByName(name)[0]?.startTime, mark);
     times.push(Math.round(await time.jsonValue()));
   }
-  await context.close();
+  await page.close();
   return times;
 }
 

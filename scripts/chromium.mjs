@@ -22,3 +22,19 @@ export function chromiumOptions() {
 
 /** For `Network.emulateNetworkConditions`: 1.6 Mbit/s down and 750 kbit/s up, in bytes per second. */
 export const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
+
+/**
+ * Opens a phone-sized page on slow 4G, with an empty cache.
+ *
+ * @param {import("playwright-core").Browser} browser
+ * @param {string} siteUrl
+ */
+export async function openSlowPhone(browser, siteUrl) {
+  const page = await browser.newPage({ viewport: { width: 375, height: 812 } });
+  // Starting the tab's process is not part of loading a page.
+  await page.goto(`${siteUrl}chunks.json`);
+  const session = await page.context().newCDPSession(page);
+  await session.send("Network.enable");
+  await session.send("Network.emulateNetworkConditions", SLOW_4G);
+  return page;
+}
