@@ -2,6 +2,8 @@
 import { firstLoad, measureDownloads, nextLoad } from "../../scripts/build/size.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { Placeholder } from "./pages/start.mjs";
+import { holdDownloads } from "./support/network.mjs";
+import { mouse, offset } from "./support/pointers.mjs";
 import { expectAccessible } from "./support/screens.mjs";
 import { BUILD, expect, test } from "./support/test.mjs";
 
@@ -40,6 +42,18 @@ test("if the controls fail to load, the cluster still runs and an error says so"
   await page.goto("./");
   await expect(play.loadError).toContainText("failed to load");
   await play.expectLeader();
+});
+
+test("a drag can cut off the leader before the controls have loaded", async ({ page }) => {
+  const play = new PlayPage(page);
+  const held = await holdDownloads(page, /-controls\.wasm$/);
+  await page.goto("./");
+  await held.requested();
+  await play.expectLeader();
+  const leader = await play.stage.nodeCenter(1);
+  await mouse(page).drag(leader, offset(leader, -120, 0));
+  await expect(play.stage.sides).toContainText("1 of 5");
+  await expect(play.title).toHaveText(/^N\d took over after/);
 });
 
 test("if WebAssembly is blocked, the page says so and keeps its picture", async ({ page, allowErrors }) => {

@@ -9,7 +9,6 @@ use crate::ui::features::url_loading::load_engines;
 use crate::ui::pages::play::page::DefaultPage;
 use crate::ui::pages::{compare, embed, lab, learn, logs, play, search};
 use conclave_formats::url::{Page, PageKind};
-use conclave_text::headline::Narrator;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -58,7 +57,6 @@ async fn load_view(page: PageKind, reopen: Callback<()>) -> Result<ViewFn, Chunk
 chunk! { address:
     /// Returns the page to open.
     fn resolve_page() -> PageKind {
-        Narrator::register_full();
         // Deferred history state may point to a different page than the URL does.
         history::apply_deferred_state();
         redirect_to_language();

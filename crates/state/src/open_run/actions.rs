@@ -4,7 +4,6 @@ use super::OpenRun;
 use conclave_engine::sim::{Changes, Fault, ProcessId, Target};
 use conclave_formats::{ClusterGrowth, Setup};
 use conclave_learn::stale_write::advance_to_next_write;
-use conclave_text::headline::Narrator;
 use conclave_text::messages::run_status::run_name;
 use conclave_text::{describe_fault, describe_refusal, t, with_names};
 
@@ -20,8 +19,6 @@ impl OpenRun {
 
     /// Applies several actions as one undo step. Returns whether any of them had an effect.
     pub(super) fn apply_actions(&mut self, faults: Vec<Fault>) -> bool {
-        // A gesture or a menu can change the default run before the controls have loaded.
-        Narrator::register_full();
         let (words, branch) = (self.words(), self.player.branch_number());
         let delivers = faults.iter().any(|fault| matches!(fault, Fault::Deliver(_)));
         let first_event = self.sim().event_count();

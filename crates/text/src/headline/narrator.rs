@@ -24,8 +24,7 @@ impl Narrator {
         rows: |words, sim, failover| tell_first_election(words, sim, failover).into_iter().collect(),
     };
 
-    /// With the `split` feature, this links the full narrator into the calling chunk and enables it. Call it before
-    /// changing the default run or opening another one.
+    /// With the `split` feature, this links the full narrator into the calling chunk and enables it.
     pub fn register_full() {
         REGISTERED.get_or_init(|| Narrator { headline, rows: |words, sim, failover| tell(words, sim, failover).rows });
     }

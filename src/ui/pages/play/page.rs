@@ -41,7 +41,6 @@ use crate::ui::widgets::alert_bar::Alerts;
 use crate::ui::widgets::glossary_tooltips::GlossaryTooltips;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
-use conclave_text::headline::Narrator;
 use leptos::either::Either;
 use leptos::prelude::*;
 
@@ -175,7 +174,6 @@ chunk! { controls:
         locked: bool,
         is_default_route: bool
     ) -> Callback<Region, AnyView> {
-        Narrator::register_full();
         let (overlays, alerts) = (Overlays::from_context(), Alerts::from_context());
         let keys = ShortcutSet::Full { has_action_bar: Signal::stored(true) };
         shortcuts::listen(session, overlays, Preferences::from_context(), keys, locked);

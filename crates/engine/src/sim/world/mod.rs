@@ -4,6 +4,7 @@
 mod actions;
 mod connections;
 mod crash_and_pause;
+mod deferred;
 mod lost_write_check;
 mod simulation_impl;
 mod step;
@@ -376,7 +377,7 @@ impl<P: Protocol> World<P> {
             self.record_facts(RecordedFacts::update);
         }
         if self.kernel.tracks_transitions {
-            self.record_facts(RecordedFacts::update_transitions);
+            self.record_facts(Self::deferred().update_transitions);
         }
     }
 
