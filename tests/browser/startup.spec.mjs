@@ -56,6 +56,22 @@ test("a drag can cut off the leader before the controls have loaded", async ({ p
   await expect(play.title).toHaveText(/^N\d took over after/);
 });
 
+test("a dragged node stays visible until the preview has loaded to draw it", async ({ page }) => {
+  const play = new PlayPage(page);
+  const held = await holdDownloads(page, /-gestures\.wasm$/);
+  await play.open(undefined, { firstVisit: true });
+  const center = await play.stage.nodeCenter(1);
+  await mouse(page).hold(center, offset(center, -120, 0));
+  await page.waitForFunction(() =>
+    [...document.styleSheets].some(({ cssRules }) => cssRules[0]?.selectorText === ".gesture"),
+  );
+  const dragged = play.stage.nodeDrawings.first();
+  await expect(dragged).toHaveCSS("opacity", "1");
+  held.release();
+  await expect(play.stage.preview).toContainText("Drop to cut N1 off");
+  await expect(dragged).toHaveCSS("opacity", "0");
+});
+
 test("if WebAssembly is blocked, the page says so and keeps its picture", async ({ page, allowErrors }) => {
   allowErrors(/WebAssembly is missing/);
   const placeholder = new Placeholder(page);
