@@ -7,8 +7,8 @@ import { chunk } from "./chunk-table.mjs";
 /** The release build lists each chunk's files here. */
 export const CHUNK_FILES = join(import.meta.dirname, "../../target/chunk-files.json");
 
-const FIRST_LOAD_BUDGET = 600 * 1024;
-const VISIT_BUDGET = 800 * 1024;
+const FIRST_LOAD_BUDGET = 650 * 1024;
+const VISIT_BUDGET = 850 * 1024;
 /** The chunks that the default page loads without any interaction. */
 const VISIT_CHUNKS = ["controls"];
 

@@ -2,9 +2,7 @@
 
 use crate::id_rules::{IdError, check_ids};
 use conclave_engine::scenarios::{Scenario, normalize_name, parse_target};
-use conclave_engine::sim::{
-    ClusterLabels, MAX_SERVICE_MEMBERS, NodeSet, ProcessId, Region, Target, Topology, sort_by_key,
-};
+use conclave_engine::sim::{ClusterLabels, MAX_SERVICE_MEMBERS, NodeSet, ProcessId, Region, Target, Topology};
 use conclave_text::{printable_char, t};
 use unicode_normalization::char::{canonical_combining_class, decompose_canonical};
 
@@ -54,7 +52,7 @@ fn decompose(text: &str) -> String {
     let mut chars = Vec::new();
     text.chars().for_each(|c| decompose_canonical(c, |part| chars.push(part)));
     for marks in chars.split_mut(|&c| canonical_combining_class(c) == 0) {
-        sort_by_key(marks, |&c| canonical_combining_class(c));
+        marks.sort_by_key(|&c| canonical_combining_class(c));
     }
     chars.into_iter().collect()
 }

@@ -2,7 +2,6 @@
 
 use crate::catalog::{self, Message};
 use crate::t;
-use conclave_engine::sim::sort_by_key;
 use std::ops::Range;
 
 /// One term and its definition.
@@ -55,7 +54,7 @@ impl Glossary {
                 matches.extend(whole.map(|(start, end)| (start, end, index)));
             }
         }
-        sort_by_key(&mut matches, |&(start, end, _)| (start, text.len() - end));
+        matches.sort_by_key(|&(start, end, _)| (start, text.len() - end));
 
         let mut mentions = Vec::new();
         let mut mentioned = vec![false; self.entries.len()];

@@ -44,7 +44,7 @@ pub use formatting::{
     format_number, format_percent, format_rounded, format_zxid, printed_span,
 };
 pub use glossary::{Entry, Glossary};
-pub use lookup::{Words, fallback_name, fill_template, sentence_case, set_uppercase};
+pub use lookup::{Words, fallback_name, fill_template, sentence_case};
 pub use message_kinds::message_kind;
 pub use names::{Names, with_names};
 pub use rule_text::RuleText;

@@ -11,7 +11,6 @@ use conclave_engine::scenarios::custom_code::CUSTOM_ID;
 use conclave_engine::scenarios::{Scenario, Trigger};
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::{ELECTION_ONLY_REASONS, Fault, Micros, ProcessId, Rule};
-use std::sync::OnceLock;
 
 /// Looks up display text in one algorithm's own terminology, falling back to the text shared by all algorithms.
 #[derive(Clone, Copy, Debug)]
@@ -151,23 +150,10 @@ pub fn fill_template(template: &str, value: impl Fn(&str) -> Option<String>) -> 
     out
 }
 
-static UPPERCASE: OnceLock<fn(&str) -> String> = OnceLock::new();
-
-/// Supplies the case mapping for [`sentence_case`]. The web app passes the browser's, because Rust's table would add
-/// 6 KiB with gzip to the first load.
-pub fn set_uppercase(uppercase: fn(&str) -> String) {
-    UPPERCASE.get_or_init(|| uppercase);
-}
-
 /// Capitalizes the first letter.
 pub fn sentence_case(text: &str) -> String {
-    #[cfg(not(all(feature = "fetched-catalogs", target_arch = "wasm32")))]
-    set_uppercase(str::to_uppercase);
     let (first, rest) = text.split_at(text.ceil_char_boundary(1));
-    match UPPERCASE.get() {
-        Some(uppercase) if !first.is_ascii() => uppercase(first) + rest,
-        _ => first.to_ascii_uppercase() + rest,
-    }
+    first.to_uppercase() + rest
 }
 
 #[cfg(test)]

@@ -22,9 +22,13 @@ pub fn register() {
 }
 
 pub(crate) fn cost(sim: &dyn Simulation, failover: &Failover) -> SystemCost {
+    if !sim.has_system() {
+        return SystemCost::default();
+    }
     #[cfg(not(feature = "split"))]
     register();
-    REGISTERED.get().filter(|_| sim.has_system()).map(|describe| describe(sim, failover)).unwrap_or_default()
+    let describe = REGISTERED.get().expect("the `system` chunk should have registered its text");
+    describe(sim, failover)
 }
 
 fn describe_cost(sim: &dyn Simulation, failover: &Failover) -> SystemCost {

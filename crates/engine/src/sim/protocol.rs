@@ -197,9 +197,6 @@ pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
     const COMPARES_IDS: bool = false;
     /// Whether a voter refuses a candidate whose log is less up to date. An initial `log` then lists the entries' terms.
     const COMPARES_LOGS: bool = false;
-    /// Whether the web app starts with this protocol. Only one protocol may set it.
-    #[doc(hidden)]
-    const IS_IN_FIRST_LOAD: bool = false;
 
     /// Creates the process's state on first start and after every restart.
     fn on_start(disk: &Self::Disk, fx: &mut Effects<'_, Self>) -> Self;

@@ -9,7 +9,6 @@ use super::schema::{ExerciseDocument, ExperimentDocument, ScenarioDocument};
 use crate::syntax::encoding_and_file_type::detect_text_format;
 use crate::syntax::extract_fenced_block;
 use crate::syntax::parser::{self, Json, ParseOutput, Value};
-use conclave_engine::sim::sort_by_key;
 use conclave_text::t;
 
 /// Parses `text` and passes the tree to `convert`. Syntax errors and conversion errors are reported together.
@@ -34,7 +33,7 @@ pub fn parse_document_with<T>(
     if let Some(description) = detect_text_format(text) {
         return Err(vec![DocumentError::at_line(1, t!("files-not-a-scenario", format = description))]);
     }
-    sort_by_key(&mut errors, |error| error.line);
+    errors.sort_by_key(|error| error.line);
     errors.dedup();
     errors.truncate(MAX_ERRORS);
     Err(errors)

@@ -4,7 +4,6 @@ use super::mark::render_marks;
 use super::{NodeView, Picture, Sprite};
 use crate::model::motion::VisibleMessage;
 use crate::model::{Point, RING_STEPS, fmt_num, ring_remaining};
-use conclave_engine::sim::sort_by_key;
 use conclave_engine::sim::{Micros, ProcessId};
 use std::f64::consts::TAU;
 
@@ -134,7 +133,7 @@ impl Picture {
     /// The sprites of `messages`, from back to front.
     pub fn sprites(&self, messages: &[VisibleMessage]) -> Vec<Sprite> {
         let mut sprites: Vec<Sprite> = messages.iter().filter_map(|message| self.sprite(message)).collect();
-        sort_by_key(&mut sprites, |sprite| !sprite.is_minor());
+        sprites.sort_by_key(|sprite| !sprite.is_minor());
         sprites
     }
 

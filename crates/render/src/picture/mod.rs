@@ -112,7 +112,7 @@ impl Picture {
         let options = options.clone();
         let mut arrangement = arrange(&state, &options);
         options.boxes.reserve_board(&state, &options, &mut arrangement);
-        let system = system::renderers().filter(|_| state.system.is_some());
+        let system = state.system.is_some().then(system::renderers);
         let fixed = system.and_then(|system| (system.lay_out)(&state, &options, &arrangement));
         let layout = fixed.unwrap_or_else(|| match previous {
             Some(layout) if layout.arrangement == arrangement && !layout.is_fixed() => layout.clone(),

@@ -154,8 +154,8 @@ impl StageState {
             facts.database = Some(database);
             facts.has_lost_writes = database.has_lost_writes;
         }
-        if let Some(system) = system::renderers().filter(|_| sim.has_system()) {
-            (system.capture)(sim, &mut state);
+        if sim.has_system() {
+            (system::renderers().capture)(sim, &mut state);
         }
         state
     }

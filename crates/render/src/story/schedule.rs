@@ -10,7 +10,6 @@ use super::tempo::Tempo;
 use super::time_map::TimeMap;
 use conclave_engine::playback::CaptionTrack;
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::sort_by_key;
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
 use conclave_text::Words;
 use conclave_text::headline::headline;
@@ -91,7 +90,7 @@ impl<'a> Schedule<'a> {
             mark(event.at, messages * LEAD_IN, FOLLOW_THROUGH, false)
         }));
         marks.insert(0, mark(from, 0, if scan.events.is_empty() { UNEVENTFUL_TIME } else { FOLLOW_THROUGH }, true));
-        sort_by_key(&mut marks, |mark| mark.at);
+        marks.sort_by_key(|mark| mark.at);
         let times: Vec<Micros> = marks.iter().map(|mark| mark.at).chain(to).collect();
         Schedule { tempo: Tempo::new(from, &scan.traffic, &times), marks, captions }
     }

@@ -91,7 +91,7 @@ impl Slides {
         let is_ending = frames.last().is_none_or(|frame| frame.at <= last.end);
         frames.retain(|frame| !(self.replaces(frame.at) || is_ending && frame.at == last.end));
         frames.extend(self.slides.iter().map(Slide::frame));
-        conclave_engine::sim::sort_by_key(frames, |frame| frame.at);
+        frames.sort_by_key(|frame| frame.at);
         if let Some(frame) = frames.last_mut().filter(|_| is_ending) {
             frame.duration += final_pause;
         }

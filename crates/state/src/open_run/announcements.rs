@@ -3,8 +3,7 @@
 use super::{OpenRun, Outcome};
 use conclave_engine::playback::{Milestone, MilestoneKind};
 use conclave_engine::sim::{EventId, MILLISECOND};
-use conclave_text::failover::{Row, RowKind};
-use conclave_text::headline::Narrator;
+use conclave_text::failover::{Row, RowKind, tell};
 use conclave_text::{describe_event, t, with_names};
 use std::ops::Range;
 
@@ -41,8 +40,7 @@ impl OpenRun {
         };
         let is_new = |row: &&Row| row.mark.is_some_and(|mark| mark.max(failover.began).event >= since);
         let is_told = |row: &&Row| failover.is_eventful() || row.kind == RowKind::Win;
-        let rows = (Narrator::current().rows)(&self.words(), sim, failover);
-        rows.iter().filter(is_new).filter(is_told).map(Row::in_full).collect()
+        tell(&self.words(), sim, failover).rows.iter().filter(is_new).filter(is_told).map(Row::in_full).collect()
     }
 
     fn describe_ballots(&self, events: Range<EventId>) -> Vec<String> {

@@ -3,7 +3,7 @@
 use super::OpenRun;
 use super::frame_throttle::BETWEEN_FRAMES;
 use conclave_engine::sim::Changes;
-use conclave_text::headline::{Headline, Narrator, Severity};
+use conclave_text::headline::{Headline, Severity, headline};
 use conclave_text::t;
 
 /// The effects of the commands since the last [`OpenRun::take_update`].
@@ -100,11 +100,7 @@ impl OpenRun {
     }
 
     fn update_headline(&mut self) {
-        let next = if self.is_captioned {
-            Headline::default()
-        } else {
-            (Narrator::current().headline)(&self.words(), self.sim())
-        };
+        let next = if self.is_captioned { Headline::default() } else { headline(&self.words(), self.sim()) };
         if next.severity > self.headline.severity {
             let warning = t!("announce-warning", title = next.title, detail = next.details);
             self.update.outcomes.push(Outcome::Alert(warning));

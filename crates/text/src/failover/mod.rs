@@ -139,12 +139,6 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
     }
 }
 
-/// The winner's row of an uneventful first election by vote, or its progress so far. It needs little of [`tell`]'s code.
-pub(crate) fn tell_first_election(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
-    let teller = Teller { words, sim, failover, service: service_kind(sim) };
-    teller.win_by_vote().or_else(|| teller.progress())
-}
-
 /// The catalogs' selector for what keeps track of the leader.
 pub(crate) fn service_kind(sim: &dyn Simulation) -> &'static str {
     match sim.service_record() {

@@ -5,7 +5,7 @@ use crate::formatting::{format_duration, format_node_set, printed_span, spell_co
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::sim::facts::failovers::{Attempt, Defeat, Faults, Mark, Obstacle, Stall};
-use conclave_engine::sim::{Fault, Initiator, NodeSet, QuorumKind, sort_by_key};
+use conclave_engine::sim::{Fault, Initiator, NodeSet, QuorumKind};
 
 impl Teller<'_> {
     pub(super) fn setbacks(&self) -> Option<Row> {
@@ -14,7 +14,7 @@ impl Teller<'_> {
         // The rivals in a split vote lose one election together.
         defeats.dedup_by(|a, b| matches!(a.2, Defeat::SplitVote(_)) && (a.0.term, a.2) == (b.0.term, b.2));
         let count = defeats.len() + self.failover.dropped_attempts;
-        sort_by_key(&mut defeats, |(attempt, _, defeat)| (attempt.faults.is_empty(), defeat.is_routine()));
+        defeats.sort_by_key(|(attempt, _, defeat)| (attempt.faults.is_empty(), defeat.is_routine()));
         let mut sentences = self.describe_defeats(&defeats);
         let ended = || {
             self.failover.stalls.iter().filter_map(|stall| Some((stall, printed_span(stall.began.at, stall.ended?.at))))

@@ -9,17 +9,6 @@ use conclave_engine::sim::facts::failovers::{Absence, Choice, Head, Means, Phase
 impl Teller<'_> {
     pub(super) fn win(&self) -> Option<Row> {
         let win = self.failover.win.as_ref()?;
-        Some(self.win_row(win, vec![self.describe_choice(win), self.describe_others(win)]))
-    }
-
-    /// Like `win`, for a vote from which no node was absent.
-    pub(super) fn win_by_vote(&self) -> Option<Row> {
-        let win = self.failover.win.as_ref()?;
-        let Choice::Votes { voters, total, head } = win.choice else { return None };
-        Some(self.win_row(win, vec![self.describe_votes(voters, total, head)]))
-    }
-
-    fn win_row(&self, win: &Win, sentences: Vec<String>) -> Row {
         let node = win.node;
         let title = match (&win.choice, win.term) {
             (Choice::Recovered(_) | Choice::KeptSession, _) => t!("failover-kept", node),
@@ -27,7 +16,7 @@ impl Teller<'_> {
             (_, Some(term)) => t!("failover-won-term", node, term = self.words.term(term), service = self.service),
             (_, None) => t!("failover-won", node),
         };
-        Row::new(RowKind::Win, Some(win.mark), title, sentences)
+        Some(Row::new(RowKind::Win, Some(win.mark), title, vec![self.describe_choice(win), self.describe_others(win)]))
     }
 
     /// The comparison that decided.
@@ -37,7 +26,19 @@ impl Teller<'_> {
                 Some(faults) => t!("failover-choice-repaired", faults),
                 None => t!("failover-choice-recovered").into(),
             },
-            Choice::Votes { voters, total, head } => self.describe_votes(voters, total, head),
+            Choice::Votes { voters, total, head } => {
+                let head = match head {
+                    Head::Only => t!("failover-head-only").into(),
+                    Head::First => t!("failover-head-first").into(),
+                    Head::Next => t!("failover-head-next").into(),
+                    Head::Ordered => t!("failover-head-ordered").into(),
+                    Head::Faster => t!("failover-head-faster").into(),
+                    Head::HigherId => t!("failover-head-higher-id").into(),
+                    Head::Higher => t!("failover-head-higher", term_word = self.words.term_word()),
+                };
+                let unit = self.unit(self.failover.leading_attempt().and_then(|attempt| attempt.asks_for));
+                t!("failover-choice-votes", head, count = voters.len(), total, unit)
+            }
             Choice::Rank { own, runner_up } if own.epoch != runner_up.epoch => {
                 t!("failover-choice-epoch", own = own.epoch, rival = runner_up.server, other = runner_up.epoch)
             }
@@ -79,20 +80,6 @@ impl Teller<'_> {
             Choice::FirstOfEquals { tied, .. } => t!("failover-choice-first-of-equals", rivals = format_node_set(tied)),
             Choice::Unstated => t!("failover-choice-unstated").into(),
         }
-    }
-
-    fn describe_votes(&self, voters: NodeSet, total: usize, head: Head) -> String {
-        let head = match head {
-            Head::Only => t!("failover-head-only").into(),
-            Head::First => t!("failover-head-first").into(),
-            Head::Next => t!("failover-head-next").into(),
-            Head::Ordered => t!("failover-head-ordered").into(),
-            Head::Faster => t!("failover-head-faster").into(),
-            Head::HigherId => t!("failover-head-higher-id").into(),
-            Head::Higher => t!("failover-head-higher", term_word = self.words.term_word()),
-        };
-        let unit = self.unit(self.failover.leading_attempt().and_then(|attempt| attempt.asks_for));
-        t!("failover-choice-votes", head, count = voters.len(), total, unit)
     }
 
     /// Why the nodes that might have won instead didn't. Empty if there are none.

@@ -1,7 +1,6 @@
 //! Summarizes the current state of a run: a title, a sentence or two, and the failover that led there.
 
 mod links;
-mod narrator;
 mod notes;
 mod reads;
 mod regions;
@@ -11,7 +10,6 @@ mod violations;
 
 pub use crate::connectivity::{is_isolated_candidate, reachable_voters};
 pub use links::describe_cuts;
-pub use narrator::Narrator;
 pub use notes::{cluster_notes, describe_replication};
 pub use regions::describe_region_failures;
 pub use status::{leader_title, status_title};

@@ -35,9 +35,13 @@ pub fn register() {
 
 /// `None` if the run elects a leader.
 pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
+    if sim.elects_leader() {
+        return None;
+    }
     #[cfg(not(feature = "split"))]
     register();
-    REGISTERED.get().filter(|_| !sim.elects_leader())?(sim)
+    let describe = REGISTERED.get().expect("the `paxos` chunk should have registered its headline");
+    describe(sim)
 }
 
 fn describe(sim: &dyn Simulation) -> Option<Headline> {

@@ -9,7 +9,7 @@ use crate::t;
 use conclave_engine::sim::facts::StepDown;
 use conclave_engine::sim::facts::failovers::{Failover, Faults, Mark};
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{Event, EventId, EventKind, LossReason, Role, Simulation, sort_by_key};
+use conclave_engine::sim::{Event, EventId, EventKind, LossReason, Role, Simulation};
 
 pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Vec<Section> {
     let account = tell(words, sim, failover);
@@ -24,7 +24,7 @@ pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover)
                 earlier.steps.iter().any(|other| other.text == step.text && other.event == step.event)
             })
         });
-        sort_by_key(&mut steps, |step| step.event);
+        steps.sort_by_key(|step| step.event);
         sections.push(Section { label: row.kind.label(), text: row.with_details(), steps });
     }
     let is_latest = sim.facts().latest_failover().is_some_and(|latest| latest.began == failover.began);

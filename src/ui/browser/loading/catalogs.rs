@@ -4,8 +4,8 @@ use super::chunk_macro::ChunkLoadError;
 use super::chunk_table;
 use crate::ui::browser::dom;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_text::{catalog, set_uppercase};
-use js_sys::{JsString, Promise, Reflect};
+use conclave_text::catalog;
+use js_sys::{Promise, Reflect};
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -34,7 +34,6 @@ thread_local! {
 /// Loads the translation catalogs that are needed before anything is shown.
 pub async fn load_startup() -> Result<(), ChunkLoadError> {
     catalog::on_missing(|id| console_error(&format!("The message {id} is not in any loaded catalog.")));
-    set_uppercase(|text| JsString::from(text).to_upper_case().into());
     // Without code splitting every protocol is present from the start, so no chunk would ever fetch its catalog.
     let protocols = Algorithm::all().map(Algorithm::id).chain(["system"]).filter(|_| cfg!(not(feature = "split")));
     let chunks = protocols.chain(["startup"]);

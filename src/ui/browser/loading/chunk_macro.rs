@@ -47,15 +47,6 @@ async fn download(chunk: &str, load_code: Option<CodeLoader>) -> bool {
     catalogs::load(chunk).await.is_ok() && has_code && has_styles
 }
 
-/// The first load can only simulate and describe the untouched default run. Any chunk may change that run or open
-/// another, so each one starts with this call.
-#[cfg(feature = "split")]
-#[inline(never)]
-pub fn register_shared_code() {
-    conclave_engine::sim::World::<conclave_engine::protocols::raft::Raft>::register_deferred();
-    conclave_text::headline::Narrator::register_full();
-}
-
 macro_rules! chunk {
     ($chunk:ident: #![optional] $($function:tt)*) => { chunk! { @true, $chunk, $($function)* } };
     ($chunk:ident: $($function:tt)*) => { $crate::ui::browser::loading::chunk_macro::chunk! { @false, $chunk, $($function)* } };
@@ -66,7 +57,6 @@ macro_rules! chunk {
             {
                 #[wasm_split_helpers::wasm_split($chunk, fallible, preload(load_code))]
                 fn $name($($argument: $type),*) -> Result<$result, $crate::ui::browser::loading::chunk_macro::ChunkLoadError> {
-                    $crate::ui::browser::loading::chunk_macro::register_shared_code();
                     let value = $body;
                     Ok(value)
                 }

@@ -96,7 +96,6 @@ impl Protocol for Raft {
     type Checker = Invariants;
 
     const COMPARES_LOGS: bool = true;
-    const IS_IN_FIRST_LOAD: bool = true;
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
     const SUPPORTS_MEMBER_REMOVAL: bool = true;
 

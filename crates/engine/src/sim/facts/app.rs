@@ -93,7 +93,7 @@ impl AppFacts<'_> {
     pub fn latency(self) -> Option<Micros> {
         let direct = self.app.requests.iter().filter(|request| request.attempts == 1 && request.confirmed.is_some());
         let mut times: Vec<Micros> = direct.filter_map(|one| Some(one.finished_at? - one.issued_at)).collect();
-        crate::sim::sort_by_key(&mut times, |&time| time);
+        times.sort_unstable();
         times.get(times.len() / 2).copied()
     }
 

@@ -5,7 +5,6 @@ use super::message::{FieldValues, Shape};
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::event_queue::{QueueEntry, QueueItem};
 use crate::sim::protocol::Transport;
-use crate::sim::sort_by_key;
 use crate::sim::{
     END_OF_TIME, EventId, EventKind, FIRST_STORE_KIND, HOUR, Kernel, LossReason, MessageId, MessageRef, Micros,
     ProcessId, STORE_KINDS, Target,
@@ -322,7 +321,7 @@ impl Kernel {
         let on_link = |flight: &Flight| flight.state == state && flight.message.from == from && flight.message.to == to;
         let flights = self.flights.iter().enumerate().filter(|(_, flight)| on_link(flight));
         let mut found: Vec<(u32, u32)> = flights.map(|(index, flight)| (flight.message.nth, index as u32)).collect();
-        sort_by_key(&mut found, |&(nth, _)| nth);
+        found.sort_by_key(|&(nth, _)| nth);
         found.into_iter().map(|(_, index)| index).collect()
     }
 }

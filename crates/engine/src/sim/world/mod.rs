@@ -4,7 +4,6 @@
 mod actions;
 mod connections;
 mod crash_and_pause;
-mod deferred;
 mod lost_write_check;
 mod simulation_impl;
 mod step;
@@ -377,7 +376,7 @@ impl<P: Protocol> World<P> {
             self.record_facts(RecordedFacts::update);
         }
         if self.kernel.tracks_transitions {
-            self.record_facts(Self::deferred().update_transitions);
+            self.record_facts(RecordedFacts::update_transitions);
         }
     }
 

@@ -63,7 +63,7 @@ impl<P: Protocol> Simulation for World<P> {
             // Count it like a step, so that a replay orders it correctly against a user action at the same instant.
             self.kernel.steps_this_instant += 1;
         }
-        (Self::deferred().apply_action)(self, initiator, fault);
+        self.apply_action(initiator, fault);
         self.finish_step()
     }
 

@@ -17,15 +17,6 @@ impl<P: Protocol> World<P> {
             QueueItem::Arrival { flight } => self.handle_arrival(flight),
             QueueItem::Timer { slot, timer } => self.fire_timer(usize::from(slot), timer),
             QueueItem::DiskWrite { slot, .. } => self.complete_disk_write(usize::from(slot)),
-            _ => (Self::deferred().handle_item)(self, item),
-        }
-    }
-
-    pub(super) fn handle_deferred_item(&mut self, item: QueueItem) {
-        match item {
-            QueueItem::Arrival { .. } | QueueItem::Timer { .. } | QueueItem::DiskWrite { .. } => {
-                unreachable!("`handle_item` handles the routine events")
-            }
             QueueItem::PauseStart { slot, .. } => self.start_random_pause(usize::from(slot)),
             QueueItem::PauseEnd { slot, .. } => self.end_random_pause(usize::from(slot)),
             QueueItem::Retransmit { from, to } => {
@@ -66,7 +57,7 @@ impl<P: Protocol> World<P> {
         self.kernel.begin_delivery(index);
         if let Some(store_message) = self.kernel.take_store_payload(index) {
             self.kernel.free_flight(index);
-            (Self::deferred().deliver_store_message)(self, slot, from, store_message);
+            self.deliver_store_message(slot, from, store_message);
             return;
         }
         if self.kernel.history.is_enabled() {
@@ -108,7 +99,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Delivers a request to the store or a response to a leader.
-    pub(super) fn deliver_store_message(&mut self, slot: usize, from: ProcessId, store_message: StoreMessage) {
+    fn deliver_store_message(&mut self, slot: usize, from: ProcessId, store_message: StoreMessage) {
         if self.kernel.topology.process_at(slot) == ProcessId::Store {
             self.kernel.deliver_to_store(from, store_message);
             self.kernel.changes.slots |= 1 << slot;

@@ -17,7 +17,7 @@ pub use slots::Slot;
 
 use super::route::Route;
 use crate::model::{Point, Rect};
-use conclave_engine::sim::{NodeSet, ProcessId, sort_by_key};
+use conclave_engine::sim::{NodeSet, ProcessId};
 
 /// Above this many nodes, the picture shows names only.
 const MAX_DETAILED_NODES: usize = 9;
@@ -262,7 +262,7 @@ impl StageLayout {
         };
         if !has_regions {
             let position = |group: &[ProcessId]| if self.arrangement.is_compared { 0 } else { mean_x(group) };
-            sort_by_key(&mut order, |&index| (position(&groups[index]), groups[index].len()));
+            order.sort_by_key(|&index| (position(&groups[index]), groups[index].len()));
         } else if groups.len() > 2 {
             // The links between regions that are not neighbors arch over the others.
             free = Rect { y: free.y + routes::ARCH_PX, h: free.h - routes::ARCH_PX, ..free };

@@ -72,10 +72,10 @@ pub fn register_system() {
     });
 }
 
-pub(super) fn renderers() -> Option<&'static Renderers> {
+pub(super) fn renderers() -> &'static Renderers {
     #[cfg(not(feature = "split"))]
     register_system();
-    RENDERERS.get()
+    RENDERERS.get().expect("the `system` chunk should have registered its drawing code")
 }
 
 impl SystemView {

@@ -7,7 +7,7 @@ use crate::anchor::Anchor;
 use crate::model::{Point, Rect};
 use crate::picture::{Arrangement, Route, Slot, StageLayout, StageOptions, StageState};
 use conclave_engine::scenarios::StageLayer;
-use conclave_engine::sim::{ProcessId, sort_by_key};
+use conclave_engine::sim::ProcessId;
 
 const MAX_NODES: usize = 5;
 const MIN_RADIUS_PX: f64 = 20.0;
@@ -239,6 +239,6 @@ fn seating_order(state: &StageState, count: usize, replicates: bool) -> Vec<Proc
     if replicates && count == 3 && state.sites.is_empty() {
         nodes.swap(0, 1);
     }
-    sort_by_key(&mut nodes, |&node| state.labels.site_of(node));
+    nodes.sort_by_key(|&node| state.labels.site_of(node));
     nodes
 }

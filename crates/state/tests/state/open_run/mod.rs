@@ -3,7 +3,6 @@
 mod actions;
 mod candidates;
 mod fast_forward;
-mod first_election;
 mod gestures;
 mod holds;
 mod opening;

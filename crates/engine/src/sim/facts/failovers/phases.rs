@@ -3,7 +3,7 @@
 use super::activity::synchronizing_node;
 use super::{Failover, Mark, Means, Obstacle};
 use crate::sim::facts::Facts;
-use crate::sim::{Micros, NodeSet, sort_by_key};
+use crate::sim::{Micros, NodeSet};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Phase {
@@ -97,7 +97,7 @@ impl Facts<'_> {
         let spans = self.spans(failover, until);
         let mut times = vec![from, until];
         times.extend(spans.iter().flat_map(|span| [span.from, span.until]).map(|time| time.clamp(from, until)));
-        sort_by_key(&mut times, |&time| time);
+        times.sort_unstable();
         times.dedup();
         // A service moves on to the next node without waiting for another timeout.
         let gap = if self.sim.has_service() { PhaseKind::Election } else { PhaseKind::Retry };

@@ -3,7 +3,6 @@
 use super::ActionResult;
 use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
-use crate::sim::sort_by_key;
 use crate::sim::world::World;
 use crate::sim::{END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Reason, Simulation};
 
@@ -95,7 +94,7 @@ impl<P: Protocol> World<P> {
             (flight.message.nth, index, flight.arrives_at.saturating_add(delay))
         };
         let mut delayed: Vec<(u32, u32, Micros)> = flights.into_iter().map(new_arrival).collect();
-        sort_by_key(&mut delayed, |&(nth, ..)| nth);
+        delayed.sort_by_key(|&(nth, ..)| nth);
         delayed.into_iter().for_each(|(_, index, at)| self.move_arrival(index, at));
     }
 

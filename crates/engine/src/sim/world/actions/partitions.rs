@@ -3,7 +3,6 @@
 use super::service_members::side_of;
 use super::{ActionResult, NO_SUCH_TARGET};
 use crate::sim::protocol::Protocol;
-use crate::sim::sort_by_key;
 use crate::sim::world::World;
 use crate::sim::{ProcessId, Reason, Target};
 
@@ -82,7 +81,7 @@ impl<P: Protocol> World<P> {
             }
         }
         for side in &mut sides {
-            sort_by_key(side, |&item| item);
+            side.sort_unstable();
         }
         self.kernel.network.groups = sides;
         Ok(())
