@@ -8,8 +8,8 @@ use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
 use conclave_engine::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
 use conclave_engine::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
 use conclave_engine::sim::{
-    AdminCommand, DataValue, DisplayValue, Effects, HOUR, Inspect, Inspection, Invariant, InvariantChecker, Micros,
-    Note, ProcessId, Reason, Request, RequestId, Response, Rule, Settings, Topology, ValidationError, Verdicts,
+    AdminCommand, DataValue, DiskKind, DisplayValue, Effects, HOUR, Inspect, Inspection, Invariant, InvariantChecker,
+    Micros, Note, ProcessId, Reason, Request, RequestId, Response, Rule, Settings, Topology, ValidationError, Verdicts,
     WorldView,
 };
 
@@ -144,7 +144,7 @@ impl Disk for ToyDisk {
     ) -> Result<(), ValidationError> {
         match field {
             "term" => self.term = value.as_number()?,
-            _ => return Err("the only field is term".into()),
+            _ => return Err(DiskKind::Script.unknown_field(field)),
         }
         Ok(())
     }

@@ -5,7 +5,7 @@ use crate::shared_text::SharedText;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
 use conclave_engine::sim::protocol::{Disk, Timer};
-use conclave_engine::sim::{DataValue, ProcessId, Topology, ValidationError};
+use conclave_engine::sim::{DataValue, DiskKind, ProcessId, Topology, ValidationError};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct CustomMessage {
@@ -75,6 +75,6 @@ impl Disk for CustomDisk {
         field: &str,
         _: &DataValue,
     ) -> Result<(), ValidationError> {
-        Err(ValidationError::new("script_disk", &[&field]))
+        Err(DiskKind::Script.unknown_field(field))
     }
 }

@@ -1,7 +1,9 @@
 //! A recording fully determines a run: it holds the scenario and the user's timestamped actions.
 
 use crate::scenarios::{Scenario, ScenarioError};
-use crate::sim::{DISABLED_RULES_KEY, Fault, Micros, SettingScope, Settings, Value, disabled_rule_ids};
+use crate::sim::{
+    DISABLED_RULES_KEY, Fault, Micros, SettingScope, Settings, ValidationError, Value, disabled_rule_ids,
+};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct UserAction {
@@ -73,10 +75,10 @@ impl Recording {
         let algorithm = self.scenario.algorithm;
         let faults = || self.faults().chain(self.scenario.button_actions());
         if !algorithm.supports_membership_changes() && faults().any(Fault::changes_members) {
-            return Err(ScenarioError::new("script", "members_stay"));
+            return Err(ScenarioError::new("script", ValidationError::ScriptChangesMembership));
         }
         if !faults().all(|fault| self.scenario.has_regions_of(fault)) {
-            return Err(ScenarioError::new("script", "no_region"));
+            return Err(ScenarioError::new("script", ValidationError::NoSuchRegion));
         }
         algorithm.check_disabled_rules(self.disabled_rule_mask(&mut faults()))
     }

@@ -242,7 +242,8 @@ impl Algorithm {
     }
 
     pub(super) fn open(self, scenario: &Scenario) -> Result<Box<dyn Simulation>, ScenarioError> {
-        let not_loaded = || ScenarioError::new("algorithm", ValidationError::new("not_here", &[&self.id()]));
+        let not_loaded =
+            || ScenarioError::new("algorithm", ValidationError::AlgorithmNotLoaded { algorithm: self.id() });
         (self.0.vtable().ok_or_else(not_loaded)?.open)(scenario)
     }
 }
@@ -262,7 +263,14 @@ impl fmt::Debug for Algorithm {
 }
 
 fn cannot_disable_error(switches: &[DisableableRule]) -> ScenarioError {
-    ScenarioError::new("without", if switches.is_empty() { "rules_stay" } else { "unknown_rules" })
+    ScenarioError::new(
+        "without",
+        if switches.is_empty() {
+            ValidationError::RulesCannotBeDisabled
+        } else {
+            ValidationError::UnknownDisabledRules
+        },
+    )
 }
 
 fn find_preset<S: Settings>(name: &str) -> Option<S> {
@@ -270,8 +278,9 @@ fn find_preset<S: Settings>(name: &str) -> Option<S> {
 }
 
 fn resolve_settings<P: Protocol>(scenario: &Scenario) -> Result<P::Settings, ScenarioError> {
-    let mut settings = find_preset::<P::Settings>(scenario.preset)
-        .ok_or_else(|| ScenarioError::new("settings.preset", ValidationError::new("no_preset", &[&scenario.preset])))?;
+    let mut settings = find_preset::<P::Settings>(scenario.preset).ok_or_else(|| {
+        ScenarioError::new("settings.preset", ValidationError::NoSuchPreset { name: scenario.preset.into() })
+    })?;
     settings.use_code(scenario.algorithm.code());
     settings.use_ids(&scenario.labels.ids);
     apply_overrides(&mut settings, &scenario.settings, "settings", P::Settings::set)?;
@@ -294,9 +303,9 @@ fn apply_overrides<S: Settings>(
             continue;
         }
         let field = S::FIELDS.iter().find(|field| field.key == key);
-        let field = field.ok_or_else(|| ScenarioError::new(path, ValidationError::new("no_setting", &[&key])))?;
+        let field = field.ok_or_else(|| ScenarioError::new(path, ValidationError::NoSuchSetting { key }))?;
         if !field.kind.accepts(value) {
-            return Err(ScenarioError::new(format!("{path}.{}", field.id), "out_of_range"));
+            return Err(ScenarioError::new(format!("{path}.{}", field.id), ValidationError::OutOfRange));
         }
         set(settings, key, value);
     }
@@ -318,9 +327,9 @@ fn config_warning<P: Protocol>(config: &WorldConfig<P>) -> Option<&'static str> 
 
 fn missing_process_error(process: ProcessId) -> ValidationError {
     match process {
-        ProcessId::Node(number) => ValidationError::new("no_node", &[&number]),
-        ProcessId::Server(number) => ValidationError::new("no_server", &[&number]),
-        ProcessId::Store => "no_store".into(),
+        ProcessId::Node(number) => ValidationError::NoSuchNode { number },
+        ProcessId::Server(number) => ValidationError::NoSuchServer { number },
+        ProcessId::Store => ValidationError::NoStore,
     }
 }
 

@@ -71,8 +71,8 @@ pub struct ScenarioError {
 }
 
 impl ScenarioError {
-    pub fn new(path: impl Into<String>, cause: impl Into<ValidationError>) -> ScenarioError {
-        ScenarioError { path: path.into(), cause: cause.into() }
+    pub fn new(path: impl Into<String>, cause: ValidationError) -> ScenarioError {
+        ScenarioError { path: path.into(), cause }
     }
 }
 
@@ -254,31 +254,34 @@ impl Scenario {
     fn check_system(&self) -> Result<(), ScenarioError> {
         let job = self.workload.job;
         if (self.app.is_some() || job.charges_customers()) && !is_system_loaded() {
-            return Err(ScenarioError::new("algorithm", ValidationError::new("not_here", &[&self.algorithm.id()])));
+            return Err(ScenarioError::new(
+                "algorithm",
+                ValidationError::AlgorithmNotLoaded { algorithm: self.algorithm.id() },
+            ));
         }
         if self.workload.has_provider && !job.charges_customers() {
-            return Err(ScenarioError::new("work.provider", "needs_payments"));
+            return Err(ScenarioError::new("work.provider", ValidationError::NeedsPayments));
         }
         if self.workload.has_idempotency_key && !self.workload.calls_billing() {
-            return Err(ScenarioError::new("work.idempotency_key", "needs_billing"));
+            return Err(ScenarioError::new("work.idempotency_key", ValidationError::NeedsBilling));
         }
         if job != Job::Invoices {
             let unchecked = WorkloadConfig { has_provider: false, has_idempotency_key: false, ..self.workload };
-            check_unused(&unchecked, WorkloadConfig::FIRST_INVOICE_FIELD, "work", "needs_invoices")?;
+            check_unused(&unchecked, WorkloadConfig::FIRST_INVOICE_FIELD, "work", ValidationError::NeedsInvoices)?;
         }
         let Some(app) = &self.app else { return Ok(()) };
         check_fields(app, "app")?;
         match self.app_routing() {
-            None => Err(ScenarioError::new("app", "no_app")),
-            Some(_) if job != Job::None => Err(ScenarioError::new("app", "app_or_work")),
+            None => Err(ScenarioError::new("app", ValidationError::NoApp)),
+            Some(_) if job != Job::None => Err(ScenarioError::new("app", ValidationError::AppOrWork)),
             Some(Routing::Proxy) => Ok(()),
-            Some(_) => check_unused(app, AppConfig::FIRST_PROXY_FIELD, "app", "needs_proxy"),
+            Some(_) => check_unused(app, AppConfig::FIRST_PROXY_FIELD, "app", ValidationError::NeedsProxy),
         }
     }
 
     fn check_ranges(&self) -> Result<(), ScenarioError> {
         if self.nodes == 0 || self.nodes > MAX_NODES {
-            return Err(ScenarioError::new("nodes", ValidationError::new("nodes", &[&MAX_NODES])));
+            return Err(ScenarioError::new("nodes", ValidationError::NodeCount { max: MAX_NODES }));
         }
         check_fields(&self.network, "wires")?;
         check_fields(&self.pauses, "pauses")?;
@@ -288,7 +291,7 @@ impl Scenario {
         for (index, &(from, to, link)) in self.links.iter().enumerate() {
             let path = format!("links[{index}]");
             if !topology.contains(from) || !topology.contains(to) || from == to {
-                return Err(ScenarioError::new(path, "two_places"));
+                return Err(ScenarioError::new(path, ValidationError::LinkEndpoints));
             }
             check_fields(&link_config(link), &path)?;
         }
@@ -305,13 +308,18 @@ fn link_config(link: LinkConfig) -> NetworkConfig {
 
 fn check_fields<S: Settings>(settings: &S, path: &str) -> Result<(), ScenarioError> {
     match S::FIELDS.iter().find(|field| !field.kind.accepts(settings.value(field.key))) {
-        Some(field) => Err(ScenarioError::new(format!("{path}.{}", field.id), "out_of_range")),
+        Some(field) => Err(ScenarioError::new(format!("{path}.{}", field.id), ValidationError::OutOfRange)),
         None => Ok(()),
     }
 }
 
 /// Checks that the settings from the position `first` on, which would have no effect, have their default values.
-fn check_unused<S: Settings>(settings: &S, first: usize, path: &str, cause: &'static str) -> Result<(), ScenarioError> {
+fn check_unused<S: Settings>(
+    settings: &S,
+    first: usize,
+    path: &str,
+    cause: ValidationError,
+) -> Result<(), ScenarioError> {
     match S::FIELDS[first..].iter().find(|field| settings.value(field.key) != S::default().value(field.key)) {
         Some(field) => Err(ScenarioError::new(format!("{path}.{}", field.id), cause)),
         None => Ok(()),

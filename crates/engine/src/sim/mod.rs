@@ -53,7 +53,7 @@ pub(crate) use config::settings::Relevance;
 pub use config::settings::{
     DISABLED_RULES_KEY, DisableableRule, Field, FieldKind, Settings, Value, disabled_rule_ids, field_by_id,
 };
-pub use config::validation_error::ValidationError;
+pub use config::validation_error::{DiskKind, ValidationError};
 pub use coordination::CoordinationState;
 pub use dirty_flags::Changes;
 pub use effects::{Effect, EffectOf, Effects};

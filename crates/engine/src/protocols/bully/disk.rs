@@ -1,7 +1,7 @@
 //! Durable state of a Bully node: only its incarnation number.
 
 use crate::sim::protocol::Disk;
-use crate::sim::{DataValue, ProcessId, Topology, ValidationError};
+use crate::sim::{DataValue, DiskKind, ProcessId, Topology, ValidationError};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct BullyDisk {
@@ -31,10 +31,11 @@ impl Disk for BullyDisk {
     ) -> Result<(), ValidationError> {
         match field {
             "incarnation" => {
-                self.incarnation = u32::try_from(value.as_number()?).map_err(|_| "must be below 4294967296")?;
+                self.incarnation =
+                    u32::try_from(value.as_number()?).map_err(|_| ValidationError::NotBelowLimit { limit: 1 << 32 })?;
                 Ok(())
             }
-            _ => Err(ValidationError::new("bully_keeps", &[&field])),
+            _ => Err(DiskKind::Bully.unknown_field(field)),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Durable state: a broker's log and high watermark, and the controller's partition state and broker registrations.
 
 use super::broker::CONTROLLER;
-use crate::sim::{DataValue, Micros, ProcessId, Topology, ValidationError, WriteDigest, protocol};
+use crate::sim::{DataValue, DiskKind, Micros, ProcessId, Topology, ValidationError, WriteDigest, protocol};
 use std::collections::BTreeMap;
 
 /// A record in the partition's log, tagged with its leader epoch.
@@ -106,14 +106,14 @@ impl protocol::Disk for Disk {
         value: &DataValue,
     ) -> Result<(), ValidationError> {
         if !me.is_node() {
-            return Err("controller_keeps".into());
+            return Err(DiskKind::KafkaController.unknown_field(field));
         }
         if field != "log" {
-            return Err("broker_keeps".into());
+            return Err(DiskKind::KafkaBroker.unknown_field(field));
         }
         let epochs = value.as_numbers()?;
         if epochs.windows(2).any(|pair| pair[0] > pair[1]) || epochs.first() == Some(&0) {
-            return Err("epochs".into());
+            return Err(ValidationError::InitialEpochs);
         }
         self.log = epochs.into_iter().map(|epoch| Entry { epoch: epoch as u32, value: 0 }).collect();
         Ok(())

@@ -1,7 +1,7 @@
 //! The lease record on the service's disk. Candidates have no durable state.
 
 use super::eligibility::Lsn;
-use crate::sim::{DataValue, Micros, NodeSet, ProcessId, Topology, ValidationError, protocol};
+use crate::sim::{DataValue, DiskKind, Micros, NodeSet, ProcessId, Topology, ValidationError, protocol};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Lease {
@@ -49,9 +49,9 @@ impl protocol::Disk for Disk {
         value: &DataValue,
     ) -> Result<(), ValidationError> {
         match field {
-            _ if me.is_node() => return Err("candidate_keeps".into()),
+            _ if me.is_node() => return Err(DiskKind::LeaseCandidate.unknown_field(field)),
             "transitions" => self.lease.transitions = value.as_number()?,
-            _ => return Err("lease_keeps".into()),
+            _ => return Err(DiskKind::LeaseService.unknown_field(field)),
         }
         Ok(())
     }

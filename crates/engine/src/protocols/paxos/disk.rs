@@ -3,7 +3,7 @@
 use super::value::Value;
 use super::{Ballot, Slot};
 use crate::sim::protocol::Disk;
-use crate::sim::{DataValue, ProcessId, ShortText, Topology, ValidationError, WriteDigest};
+use crate::sim::{DataValue, DiskKind, ProcessId, ShortText, Topology, ValidationError, WriteDigest};
 use std::collections::BTreeMap;
 
 /// A value and the ballot in which it was accepted.
@@ -75,15 +75,15 @@ impl Disk for PaxosDisk {
                 for (slot, pair) in parse_slots(value)? {
                     let pair = pair?;
                     if slot == 0 || slot > MAX_INITIAL_SLOT {
-                        return Err(ValidationError::new("slots", &[&MAX_INITIAL_SLOT]));
+                        return Err(ValidationError::InitialSlotRange { max: MAX_INITIAL_SLOT });
                     }
-                    let [raw_ballot, raw_value] = pair else { return Err("accepted_pair".into()) };
+                    let [raw_ballot, raw_value] = pair else { return Err(ValidationError::InitialAcceptedPair) };
                     let ballot = parse_ballot(topology, raw_ballot)?;
                     self.promised = self.promised.max(ballot);
                     self.accepted.insert(slot, Acceptance { ballot, value: parse_value(raw_value)? });
                 }
             }
-            _ => return Err(ValidationError::new("paxos_keeps", &[&field])),
+            _ => return Err(DiskKind::Paxos.unknown_field(field)),
         }
         Ok(())
     }
@@ -99,19 +99,23 @@ type RawAcceptance<'a> = Result<&'a [DataValue], ValidationError>;
 /// Splits the `accepted` field, a list or a map, into slots and their unparsed ballot and value.
 fn parse_slots(value: &DataValue) -> Result<Vec<(Slot, RawAcceptance<'_>)>, ValidationError> {
     if let DataValue::Map(entries) = value {
-        let parse_key = |key: &String| key.parse().map_err(|_| ValidationError::new("no_slot", &[key]));
+        let parse_key =
+            |key: &String| key.parse().map_err(|_| ValidationError::InitialSlotNumber { name: key.clone() });
         return entries.iter().map(|(slot, pair)| Ok((parse_key(slot)?, pair.as_list()))).collect();
     }
     let entries = value.as_list()?.iter().map(|entry| {
-        let [slot, pair @ ..] = entry.as_list()? else { return Err("accepted_entry".into()) };
+        let [slot, pair @ ..] = entry.as_list()? else { return Err(ValidationError::InitialAcceptedEntry) };
         Ok((slot.as_number()?, Ok(pair)))
     });
     entries.collect()
 }
 
 fn parse_ballot(topology: Topology, value: &DataValue) -> Result<Ballot, ValidationError> {
-    let [number, node] = value.as_numbers()?[..] else { return Err("ballot".into()) };
-    let node = u8::try_from(node).ok().filter(|node| (1..=topology.nodes).contains(node)).ok_or("ballot_node")?;
+    let [number, node] = value.as_numbers()?[..] else { return Err(ValidationError::InitialBallot) };
+    let node = u8::try_from(node)
+        .ok()
+        .filter(|node| (1..=topology.nodes).contains(node))
+        .ok_or(ValidationError::InitialBallotNode)?;
     Ok(Ballot { number, node })
 }
 
@@ -121,6 +125,6 @@ fn parse_value(value: &DataValue) -> Result<Value, ValidationError> {
         DataValue::Text(text) => text.clone(),
         _ => value.as_number()?.to_string(),
     };
-    let text = ShortText::new(&text).ok_or("short_value")?;
+    let text = ShortText::new(&text).ok_or(ValidationError::InitialValueTooLong)?;
     Ok(Value::Write { request: 0, text })
 }

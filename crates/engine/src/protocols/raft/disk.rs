@@ -1,7 +1,7 @@
 //! Persistent state: term, vote and log (Raft figure 2), and the commit index if R-26b needs it.
 
 use super::log::{Command, Entry, Log};
-use crate::sim::{DataValue, ProcessId, Topology, ValidationError, WriteDigest, protocol};
+use crate::sim::{DataValue, DiskKind, ProcessId, Topology, ValidationError, WriteDigest, protocol};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
@@ -59,12 +59,12 @@ impl protocol::Disk for Disk {
             "log" => {
                 let terms = value.as_numbers()?;
                 if terms.windows(2).any(|pair| pair[0] > pair[1]) || terms.first() == Some(&0) {
-                    return Err("terms".into());
+                    return Err(ValidationError::InitialTerms);
                 }
                 self.log = replace_entries(&self.log, &terms)?;
             }
             "snapshot" => {
-                let invalid = || ValidationError::new("snapshot", &[&MAX_SNAPSHOT_INDEX]);
+                let invalid = || ValidationError::InitialSnapshot { max: MAX_SNAPSHOT_INDEX };
                 let [index, term] = value.as_numbers()?[..] else { return Err(invalid()) };
                 let terms: Vec<u64> = self.log.entries().iter().map(|entry| entry.term).collect();
                 let is_in_range = term > 0 && (1..=MAX_SNAPSHOT_INDEX).contains(&index);
@@ -75,7 +75,7 @@ impl protocol::Disk for Disk {
                 snapshot.compact(index, 0);
                 self.log = replace_entries(&snapshot, &terms)?;
             }
-            _ => return Err("raft_keeps".into()),
+            _ => return Err(DiskKind::Raft.unknown_field(field)),
         }
         // A server's term is at least the term of its last entry.
         self.term = self.term.max(self.log.last_term());
@@ -123,7 +123,7 @@ fn replace_entries(log: &Log, terms: &[u64]) -> Result<Log, ValidationError> {
     let snapshot_index = log.snapshot_index();
     let snapshot_term = log.term_at(snapshot_index).unwrap_or(0);
     if terms.first().is_some_and(|&first| first < snapshot_term) {
-        return Err("terms".into());
+        return Err(ValidationError::InitialTerms);
     }
     let mut replaced = log.clone();
     replaced.truncate(snapshot_index);
@@ -133,5 +133,5 @@ fn replace_entries(log: &Log, terms: &[u64]) -> Result<Log, ValidationError> {
 
 fn parse_node(number: u64, topology: Topology) -> Result<ProcessId, ValidationError> {
     let node = u8::try_from(number).ok().map(ProcessId::Node).filter(|&node| topology.contains(node));
-    node.ok_or_else(|| ValidationError::new("node_range", &[&topology.nodes]))
+    node.ok_or(ValidationError::NodeOutOfRange { max: topology.nodes })
 }

@@ -1,7 +1,7 @@
 //! A placeholder disk: a ring node has no durable state.
 
 use crate::sim::protocol::Disk;
-use crate::sim::{DataValue, ProcessId, Topology, ValidationError};
+use crate::sim::{DataValue, DiskKind, ProcessId, Topology, ValidationError};
 use std::convert::Infallible;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -21,6 +21,6 @@ impl Disk for RingDisk {
         field: &str,
         _: &DataValue,
     ) -> Result<(), ValidationError> {
-        Err(ValidationError::new("ring_keeps", &[&field]))
+        Err(DiskKind::Ring.unknown_field(field))
     }
 }

@@ -2,7 +2,7 @@
 
 use super::disk::{Disk, Txn};
 use super::zxid::Zxid;
-use crate::sim::{DataValue, ValidationError};
+use crate::sim::{DataValue, DiskKind, ValidationError};
 
 /// Maximum number of transactions that a scenario file may put in a server's initial history.
 const MAX_HISTORY_LEN: u64 = 10_000;
@@ -19,7 +19,7 @@ impl Disk {
     /// Fails if the field is unknown or its value is invalid.
     pub(super) fn seed(&mut self, field: &str, value: &DataValue) -> Result<(), ValidationError> {
         match field {
-            "zxid" | "log" if self.last_zxid() > Zxid::ZERO => return Err("one_history".into()),
+            "zxid" | "log" if self.last_zxid() > Zxid::ZERO => return Err(ValidationError::InitialZxidAndLog),
             "accepted_epoch" => self.accepted_epoch = self.accepted_epoch.max(parse_u32(value)?),
             "current_epoch" => {
                 self.current_epoch = parse_u32(value)?;
@@ -31,30 +31,30 @@ impl Disk {
                 [epoch, count] if count <= MAX_HISTORY_LEN => {
                     self.seed_history(&vec![DataValue::Number(epoch); count as usize])?
                 }
-                _ => return Err(ValidationError::new("epoch_and_count", &[&MAX_HISTORY_LEN])),
+                _ => return Err(ValidationError::InitialZxid { max: MAX_HISTORY_LEN }),
             },
             "log" => self.seed_history(value.as_list()?)?,
             "in_snapshot" => {
                 let history_len = self.history.len() as u32;
                 self.snapshot_len = Some(parse_u32(value)?)
                     .filter(|count| *count <= history_len)
-                    .ok_or_else(|| ValidationError::new("in_its_history", &[&history_len]))?;
+                    .ok_or(ValidationError::InitialBeyondHistory { max: history_len })?;
             }
-            _ => return Err("zab_keeps".into()),
+            _ => return Err(DiskKind::Zab.unknown_field(field)),
         }
         Ok(())
     }
 
     fn seed_history(&mut self, txns: &[DataValue]) -> Result<(), ValidationError> {
         if txns.len() as u64 > MAX_HISTORY_LEN {
-            return Err(ValidationError::new("most_entries", &[&MAX_HISTORY_LEN]));
+            return Err(ValidationError::InitialTooManyEntries { max: MAX_HISTORY_LEN });
         }
         self.history.clear();
         self.empty_epoch = 0;
         for txn in txns {
             let zxid = self.next_zxid(txn)?;
             if zxid <= self.last_zxid() {
-                return Err("in_order".into());
+                return Err(ValidationError::InitialTransactionOrder);
             }
             if zxid.is_epoch_start() {
                 self.empty_epoch = zxid.epoch;
@@ -78,7 +78,7 @@ impl Disk {
         if let DataValue::List(pair) = txn {
             return match pair.as_slice() {
                 [epoch, counter] => Ok(Zxid::new(parse_u32(epoch)?, parse_u32(counter)?)),
-                _ => Err("epochs_or_pairs".into()),
+                _ => Err(ValidationError::InitialZabLog),
             };
         }
         let epoch = parse_u32(txn)?;
@@ -87,5 +87,5 @@ impl Disk {
 }
 
 fn parse_u32(value: &DataValue) -> Result<u32, ValidationError> {
-    u32::try_from(value.as_number()?).map_err(|_| ValidationError::new("below", &[&(1_u64 << 32)]))
+    u32::try_from(value.as_number()?).map_err(|_| ValidationError::NotBelowLimit { limit: 1 << 32 })
 }

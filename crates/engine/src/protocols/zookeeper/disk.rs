@@ -1,7 +1,7 @@
 //! Durable state of a ZooKeeper server. Clients have none: their sessions and znodes are stored by the ensemble.
 
 use super::data_tree::{DataTree, Txn};
-use crate::sim::{DataValue, ProcessId, Topology, ValidationError, protocol};
+use crate::sim::{DataValue, DiskKind, ProcessId, Topology, ValidationError, protocol};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
@@ -64,15 +64,15 @@ impl protocol::Disk for Disk {
         value: &DataValue,
     ) -> Result<(), ValidationError> {
         if me.is_node() {
-            return Err("client_keeps".into());
+            return Err(DiskKind::ZooKeeperClient.unknown_field(field));
         }
         let parse_u32 =
-            || u32::try_from(value.as_number()?).map_err(|_| ValidationError::new("below", &[&(1_u64 << 32)]));
+            || u32::try_from(value.as_number()?).map_err(|_| ValidationError::NotBelowLimit { limit: 1 << 32 });
         match field {
             "created" => self.tree.next_sequence = parse_u32()?,
             "zxid" => self.tree.zxid = value.as_number()?,
             "epoch" => (self.accepted_epoch, self.current_epoch) = (parse_u32()?, parse_u32()?),
-            _ => return Err("server_keeps".into()),
+            _ => return Err(DiskKind::ZooKeeperServer.unknown_field(field)),
         }
         Ok(())
     }

@@ -20,21 +20,21 @@ const MAX_NUMBER: u64 = 2_000_000_000;
 impl DataValue {
     pub fn as_number(&self) -> Result<u64, ValidationError> {
         match self {
-            DataValue::Number(number) if *number > MAX_NUMBER => Err(ValidationError::new("at_most", &[&MAX_NUMBER])),
+            DataValue::Number(number) if *number > MAX_NUMBER => Err(ValidationError::AboveMaximum { max: MAX_NUMBER }),
             DataValue::Number(number) => Ok(*number),
             // Spreadsheets export numbers as strings.
             DataValue::Text(digits) => match digits.parse() {
                 Ok(number) => DataValue::Number(number).as_number(),
-                Err(_) => Err("whole_number".into()),
+                Err(_) => Err(ValidationError::ExpectedNonNegative),
             },
-            _ => Err("whole_number".into()),
+            _ => Err(ValidationError::ExpectedNonNegative),
         }
     }
 
     pub(crate) fn as_list(&self) -> Result<&[DataValue], ValidationError> {
         match self {
             DataValue::List(items) => Ok(items),
-            _ => Err("list".into()),
+            _ => Err(ValidationError::ExpectedList),
         }
     }
 

@@ -12,7 +12,7 @@ use conclave_engine::protocols::{STANDBY_ALGORITHM, STANDBY_PRESET};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{InitialState, Scenario};
 use conclave_engine::sim::faults::descriptions::{ACTIONS, FieldRef};
-use conclave_engine::sim::{DataValue, ProcessId};
+use conclave_engine::sim::{DataValue, ProcessId, ValidationError};
 use conclave_text::Words;
 use serde_json::{Map, Value, json};
 
@@ -145,7 +145,7 @@ fn initial_state(algorithm: Algorithm) -> Value {
 }
 
 /// Whether the algorithm's nodes or servers have this field in their persistent state. If they do, starting with a
-/// placeholder value succeeds or fails because of the value. Errors for unknown fields have IDs that end in `_keeps`.
+/// placeholder value succeeds or fails because of the value.
 fn keeps(algorithm: Algorithm, field: &str) -> bool {
     algorithm.code().is_none()
         && [ProcessId::Node(1), ProcessId::Server(1)].into_iter().any(|process| {
@@ -154,6 +154,6 @@ fn keeps(algorithm: Algorithm, field: &str) -> bool {
                 .initial
                 .push(InitialState { disk: vec![(field.into(), DataValue::Null)], ..InitialState::new(process) });
             scenario.topology().contains(process)
-                && !scenario.open().is_err_and(|error| error.cause.id.ends_with("_keeps"))
+                && !scenario.open().is_err_and(|error| matches!(error.cause, ValidationError::UnknownDiskField { .. }))
         })
 }
