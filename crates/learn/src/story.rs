@@ -4,6 +4,7 @@
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::sim::{Micros, SECOND};
 use conclave_text::Words;
+use conclave_text::failover::Counter;
 use conclave_text::headline::headline;
 
 /// How much simulated time one search covers. It includes a failover in every algorithm's default cluster.
@@ -57,26 +58,16 @@ fn visit_changes(
     until: Micros,
     visit: &mut dyn FnMut(Moment) -> bool,
 ) -> bool {
-    let (mut last, mut steps) = (String::new(), 0);
+    let mut last = None;
+    let mut steps = 0;
     player.scan(from, until, &mut |player| {
         let headline = headline(words, player.sim());
-        let text = headline.title + &without_countdowns(&headline.details);
+        let details = (headline.counter != Some(Counter::Countdown)).then_some(headline.details);
+        let text = Some((headline.title, details));
         let is_change = steps > 0 && text != last;
-        (last, steps) = (text, steps + 1);
+        last = text;
+        steps += 1;
         steps <= MAX_STEPS && (!is_change || visit(player.moment()))
     });
     steps <= MAX_STEPS
-}
-
-/// Removes the numbers and units from each sentence that gives a duration. Node numbers go too, because the node that
-/// times out first changes with every heartbeat.
-fn without_countdowns(text: &str) -> String {
-    let is_unit = |word: &str| matches!(word.trim_end_matches(['.', ',']), "µs" | "ms" | "s");
-    let mut result = String::new();
-    for sentence in text.split(". ") {
-        let has_duration = sentence.split_whitespace().any(is_unit);
-        let is_variable = |word: &str| is_unit(word) || word.bytes().any(|byte| byte.is_ascii_digit());
-        result.extend(sentence.split_whitespace().filter(|word| !has_duration || !is_variable(word)));
-    }
-    result
 }

@@ -2,10 +2,10 @@
 
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_learn::design::Trial;
+use conclave_render::story::reading_time;
 
 /// The most real time that the way from one beat to the next takes.
 const TRAVEL_TIME: Micros = 1_800 * MILLISECOND;
-const READING_TIME_PER_WORD: Micros = 170 * MILLISECOND;
 
 pub struct TrialPacer {
     /// The start, the beats and the end, each with the real time for which playback rests there.
@@ -17,7 +17,7 @@ impl TrialPacer {
     pub fn new(trial: &Trial) -> TrialPacer {
         let mut stops = vec![(trial.from, 0)];
         for beat in &trial.beats {
-            stops.push((beat.at, READING_TIME_PER_WORD * beat.caption.split(' ').count() as Micros));
+            stops.push((beat.at, reading_time(&beat.caption)));
         }
         stops.push((trial.result.at, 0));
         TrialPacer { stops, rested: 0 }

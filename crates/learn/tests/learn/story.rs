@@ -3,12 +3,13 @@
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{Fault, Micros, ProcessId, SECOND, Target};
+use conclave_engine::sim::{Fault, MILLISECOND, Micros, ProcessId, SECOND, Target};
 use conclave_formats::Setup;
 use conclave_formats::document::parse_scenario;
 use conclave_learn::story::{next_change, previous_change};
 use conclave_test_support::sweep;
 use conclave_text::Words;
+use conclave_text::failover::Counter;
 use conclave_text::headline::{Headline, headline};
 
 /// A run whose leader has just crashed.
@@ -42,6 +43,25 @@ fn next_reaches_the_new_leader_and_back_retraces_the_steps() {
             assert_eq!(headline(&words, player.sim()), *expected, "{id}");
         }
     }
+}
+
+#[test]
+fn only_a_countdown_changes_between_events() {
+    let mut countdowns = 0;
+    for algorithm in Algorithm::all() {
+        let (words, mut player) = crashed_leader(algorithm);
+        while player.sim().leader().is_none() {
+            let before = headline(&words, player.sim());
+            let event_count = player.sim().event_count();
+            player.advance(5 * MILLISECOND);
+            let after = headline(&words, player.sim());
+            if player.sim().event_count() == event_count && after.details != before.details {
+                assert_eq!(after.counter, Some(Counter::Countdown), "{}", after.details);
+                countdowns += 1;
+            }
+        }
+    }
+    assert!(countdowns > 0);
 }
 
 #[test]

@@ -21,6 +21,7 @@ pub use election_pacer::{ElectionPacer, MAX_SLOW_TIME, MAX_SLOW_TIME_WITHOUT_QUO
 pub use figure_story::{FigureStory, RecordError, with_button_pressed};
 pub use holds::Hold;
 pub use key_moment::{default_start, key_moment, key_span, shortly_before};
+pub use reading_time::reading_time;
 pub use scan::event_limit;
 pub use schedule::{Pace, PlannedFrame};
 pub use slides::{Slides, after_steps};

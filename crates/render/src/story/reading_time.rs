@@ -1,34 +1,39 @@
-//! Estimates how long each caption or headline of a story must stay on screen to be read.
+//! How long a text must stay on screen to be read, in a figure, a lesson or a system design.
 
 use crate::model::text_columns;
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
+use conclave_text::failover::Counter;
 use conclave_text::headline::Headline;
 use std::collections::BTreeSet;
 
-/// 250 words per minute.
-const TIME_PER_WORD: Micros = 240 * MILLISECOND;
-/// The least time for a new title or sentence.
-const MIN_TIME: Micros = 1_200 * MILLISECOND;
-/// A headline's later sentences are secondary, so the story doesn't wait for all of them.
-const MAX_TIME: Micros = 3 * SECOND;
-/// An author's caption is read in full, at 20 characters per second once the reader has noticed it.
-const TIME_PER_COLUMN: Micros = 50 * MILLISECOND;
 const TIME_TO_NOTICE: Micros = 500 * MILLISECOND;
+/// 20 characters per second. Counting words would fail for languages that are written without spaces.
+const TIME_PER_COLUMN: Micros = 50 * MILLISECOND;
+const MIN_TIME: Micros = 1_200 * MILLISECOND;
+/// A headline's later sentences are secondary, so a story doesn't wait for all of them.
+const MAX_HEADLINE_TIME: Micros = 3 * SECOND;
 
-pub fn caption_reading_time(caption: &str) -> Micros {
-    match text_columns(caption) as u64 {
+/// The real time needed to read `text`.
+pub fn reading_time(text: &str) -> Micros {
+    match text_columns(text) as u64 {
         0 => 0,
         columns => (TIME_TO_NOTICE + columns * TIME_PER_COLUMN).max(MIN_TIME),
     }
+}
+
+/// Identifies the details of a headline. A counter is read only once, whatever its numbers.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Details {
+    Counter(Counter),
+    Text(String),
 }
 
 /// Tracks what the viewer of one story has read so far.
 #[derive(Default)]
 pub struct Reader {
     title: String,
-    /// The sentences on screen, and all those shown so far. Both omit digits, so that a countdown is not new text.
-    sentences: Vec<String>,
-    known: BTreeSet<String>,
+    details: Option<Details>,
+    already_read: BTreeSet<Details>,
 }
 
 impl Reader {
@@ -37,24 +42,25 @@ impl Reader {
         if self.title == caption {
             return None;
         }
-        (self.title, self.sentences) = (caption.into(), Vec::new());
-        Some(caption_reading_time(caption))
+        self.title = caption.into();
+        self.details = None;
+        Some(reading_time(caption))
     }
 
-    /// Shows a headline. Returns the real time needed to read what is new in it, or `None` if its wording
-    /// is the same as the previous one's.
-    pub fn read(&mut self, caption: &Headline) -> Option<Micros> {
-        let without_digits = |text: &str| text.replace(|ch: char| ch.is_ascii_digit() || ch == ',' || ch == '.', "");
-        let sentences: Vec<String> =
-            [caption.title.as_str()].into_iter().chain(caption.details.split(". ")).map(without_digits).collect();
-        let has_new_title = caption.title != self.title;
-        if !has_new_title && sentences == self.sentences {
+    /// Shows a headline. Returns the real time needed to read what is new in it, or `None` if it is already shown.
+    pub fn read(&mut self, headline: &Headline) -> Option<Micros> {
+        let details = headline.counter.map_or_else(|| Details::Text(headline.details.clone()), Details::Counter);
+        let has_new_title = headline.title != self.title;
+        if !has_new_title && self.details.as_ref() == Some(&details) {
             return None;
         }
-        let unread = sentences.iter().filter(|&sentence| self.known.insert(sentence.clone()));
-        let words = unread.map(|sentence| sentence.split(' ').count() as u64).sum::<u64>();
-        (self.title, self.sentences) = (caption.title.clone(), sentences);
-        Some(if has_new_title || words > 0 { (words * TIME_PER_WORD).clamp(MIN_TIME, MAX_TIME) } else { 0 })
+        self.title.clone_from(&headline.title);
+        self.details = Some(details.clone());
+        let mut unread = if has_new_title { headline.title.clone() } else { String::new() };
+        if self.already_read.insert(details) {
+            unread += &headline.details;
+        }
+        Some(reading_time(&unread).min(MAX_HEADLINE_TIME))
     }
 }
 
@@ -63,16 +69,25 @@ mod tests {
     use super::*;
 
     #[test]
+    fn text_is_read_at_20_columns_per_second() {
+        assert_eq!(reading_time(""), 0);
+        assert_eq!(reading_time("N1"), 1_200 * MILLISECOND);
+        assert_eq!(reading_time(&"x".repeat(100)), 5_500 * MILLISECOND);
+        assert_eq!(reading_time(&"選".repeat(50)), 5_500 * MILLISECOND);
+    }
+
+    #[test]
     fn only_unread_text_takes_time() {
         let mut reader = Reader::default();
-        let mut read = |title: &str, details: &str| {
-            reader.read(&Headline { title: title.into(), details: details.into(), ..Headline::default() })
+        let mut read = |title: &str, details: &str, counter| {
+            reader.read(&Headline { title: title.into(), details: details.into(), counter, ..Headline::default() })
         };
-        assert_eq!(read("No leader", "N1 times out in 1,200 ms."), Some(8 * TIME_PER_WORD));
-        assert_eq!(read("No leader", "N2 times out in 80 ms."), None);
-        assert_eq!(read("No leader", "N2 times out in 70 ms. The store has no new writes."), Some(6 * TIME_PER_WORD));
-        assert_eq!(read("No leader", "N2 times out in 60 ms."), Some(0));
-        assert_eq!(read("Election in term 1", ""), Some(MIN_TIME));
-        assert_eq!(read("Election in term 2", ""), Some(MIN_TIME));
+        let countdown = Some(Counter::Countdown);
+        assert_eq!(read("No leader", "N1 times out in 12 s.", countdown), Some(2 * SECOND));
+        assert_eq!(read("No leader", "N2 times out in 80 ms.", countdown), None);
+        assert_eq!(read("No leader", "N3 isn't running.", None), Some(1_350 * MILLISECOND));
+        assert_eq!(read("No leader", "N2 times out in 60 ms.", countdown), Some(0));
+        assert_eq!(read("No quorum", "N3 isn't running.", None), Some(MIN_TIME));
+        assert_eq!(read("No quorum", &"word ".repeat(40), None), Some(MAX_HEADLINE_TIME));
     }
 }

@@ -4,7 +4,7 @@
 //! between is fast-forwarded. When the text changes, the story pauses if it would otherwise be gone before it is read.
 
 use super::election_pacer::ElectionPacer;
-use super::reading_time::{Reader, caption_reading_time};
+use super::reading_time::{Reader, reading_time};
 use super::scan::{KeyEventKind, Scan};
 use super::tempo::Tempo;
 use super::time_map::TimeMap;
@@ -159,7 +159,7 @@ impl<'a> Schedule<'a> {
 
 /// The real time at the calm pace after a caption. The reader finishes it while the story skips to its next mark.
 fn calm_reading_time(caption: &str) -> Micros {
-    caption_reading_time(caption).saturating_sub(FAST_FORWARD_TIME + LEAD_IN).max(FOLLOW_THROUGH)
+    reading_time(caption).saturating_sub(FAST_FORWARD_TIME + LEAD_IN).max(FOLLOW_THROUGH)
 }
 
 /// Ends a story that is too long: preferably just before idle time, and not in an election.

@@ -3,7 +3,7 @@
 //! No time passes between steps, but animations are keyed by simulated time. Each step is therefore shown one
 //! microsecond after the previous one, in place of whatever else happens in that millisecond.
 
-use super::reading_time::caption_reading_time;
+use super::reading_time::reading_time;
 use super::schedule::{FRAME_TIME, Pace, PlannedFrame};
 use super::whole_ms;
 use crate::span::{ExportError, TimeSpan, try_replay_span};
@@ -34,7 +34,7 @@ impl Slide {
     }
 
     fn frame(&self) -> PlannedFrame {
-        let duration = self.caption.as_deref().map_or(INTRO, caption_reading_time).max(FRAME_TIME);
+        let duration = self.caption.as_deref().map_or(INTRO, reading_time).max(FRAME_TIME);
         PlannedFrame { at: self.at, duration, pace: Pace::Normal }
     }
 }

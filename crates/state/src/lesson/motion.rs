@@ -3,14 +3,13 @@
 use super::{LessonMode, LessonState, seek_target};
 use crate::open_run::OpenRun;
 use conclave_engine::playback::SeekTarget;
-use conclave_engine::sim::{Micros, SECOND};
-use conclave_render::story::SPEEDS;
+use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
+use conclave_render::story::{SPEEDS, reading_time};
 
 /// The longest that a motion should take in real time.
 const MAX_DURATION: Micros = 5 * SECOND;
 /// A teacher talks over a scene, so it may take longer.
 const MAX_SCENE_DURATION: Micros = 8 * SECOND;
-const READING_MS_PER_WORD: u32 = 180;
 
 /// The stretch of the run that the scrubber covers.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,7 +69,7 @@ impl LessonState {
         }
         run.set_playing(false);
         self.mode = LessonMode::Running;
-        self.lead_in_ms = Some(READING_MS_PER_WORD * text.split_whitespace().count() as u32);
+        self.lead_in_ms = Some((reading_time(&text) / MILLISECOND) as u32);
         run.announce(text);
     }
 

@@ -6,6 +6,7 @@ use conclave_engine::sim::SECOND;
 use conclave_learn::lesson::parse_lesson;
 use conclave_learn::scenes::{Scene, Scenes};
 use conclave_render::story::default_speed;
+use conclave_render::story::reading_time;
 use conclave_state::lesson::{LessonMode, LessonState};
 use conclave_state::open_run::OpenRun;
 
@@ -59,7 +60,8 @@ fn a_step_says_what_to_watch_before_it_moves_and_has_its_caption_at_its_end() {
     let start = run.now();
     lesson.next(&mut run, false);
     assert_told(&mut run, "Watch the rings drift apart");
-    assert!(lesson.lead_in_ms().unwrap() > 1_000);
+    let watch = &lesson.stops()[ELECTION_STEP].watch;
+    assert_eq!(1_000 * u64::from(lesson.lead_in_ms().unwrap()), reading_time(watch));
     assert!(lesson.is_approaching() && lesson.is_moving(&run));
     assert_eq!((run.now(), run.is_playing()), (start, false));
 

@@ -45,6 +45,15 @@ impl RowKind {
     }
 }
 
+/// A text that keeps its wording while its numbers change.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Counter {
+    /// The time until the next timeout. It changes even if nothing happens.
+    Countdown,
+    /// A candidate's votes so far.
+    Tally,
+}
+
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Row {
     pub kind: RowKind,
@@ -53,6 +62,8 @@ pub struct Row {
     pub title: String,
     /// At most two sentences.
     pub text: String,
+    /// Set if `text` is a counter.
+    pub counter: Option<Counter>,
     /// The facts that didn't fit, for Details.
     pub more: Vec<String>,
     /// Whether data was lost or damaged, or can be at any moment.
@@ -72,6 +83,7 @@ impl Row {
             mark,
             title,
             text: join_sentences(&sentences),
+            counter: None,
             more,
             is_alarming: false,
             is_routine: mark.is_none(),

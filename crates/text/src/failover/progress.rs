@@ -1,6 +1,6 @@
 //! The last row of a failover that has no winner yet. It says what the nodes are doing or waiting for.
 
-use super::{Row, RowKind, Teller, phase_name};
+use super::{Counter, Row, RowKind, Teller, phase_name};
 use crate::formatting::format_duration;
 use crate::inspector::joint_tally;
 use crate::t;
@@ -10,12 +10,11 @@ impl Teller<'_> {
     pub(super) fn progress(&self) -> Option<Row> {
         let failover = self.failover;
         let activity = self.sim.facts().activity(failover)?;
-        let mut title = t!("failover-undecided").into();
-        let text = match activity {
+        let undecided = |text| Row::new(RowKind::Win, None, t!("failover-undecided").into(), vec![text]);
+        let row = match activity {
             Activity::Blocked(_) => return None,
             Activity::Vacancy | Activity::Idle if failover.detection.is_none() && failover.attempts.is_empty() => {
-                let title = phase_name(self.sim, failover, PhaseKind::Detection);
-                return Some(Row::new(RowKind::Detection, None, title, vec![self.describe_detector()]));
+                return Some(self.awaited_detection());
             }
             Activity::Turn(node) => {
                 let is_available = self.sim.node(node).is_up() && self.sim.node(node).reaches_service();
@@ -23,20 +22,22 @@ impl Teller<'_> {
                 let row = Row::new(RowKind::Win, None, t!("failover-chosen", node), vec![text]);
                 return Some(Row { is_routine: is_available, ..row });
             }
-            Activity::Vacancy => t!("failover-progress-service", service = self.service),
-            Activity::Campaign(attempt) => self.describe_tally(attempt),
-            Activity::SharedElection => self.words.name("failover", "progress"),
-            Activity::Synchronization(node) => {
-                title = phase_name(self.sim, failover, PhaseKind::Synchronization);
-                t!("failover-progress-synchronizing", node)
+            Activity::Vacancy => undecided(t!("failover-progress-service", service = self.service)),
+            Activity::Campaign(attempt) => {
+                Row { counter: Some(Counter::Tally), ..undecided(self.describe_tally(attempt)) }
             }
-            Activity::WithoutQuorum(_) | Activity::Defeated(..) | Activity::Idle => self.next_timeout(),
+            Activity::SharedElection => undecided(self.words.name("failover", "progress")),
+            Activity::Synchronization(node) => {
+                let title = phase_name(self.sim, failover, PhaseKind::Synchronization);
+                Row::new(RowKind::Win, None, title, vec![t!("failover-progress-synchronizing", node)])
+            }
+            Activity::WithoutQuorum(_) | Activity::Defeated(..) | Activity::Idle => self.next_timeout(undecided),
         };
         // The previous row stays current for one message delay, until the next attempt, or until a service decides.
         let is_routine = self.sim.has_service()
             || activity.is_setback()
             || self.sim.now() <= failover.last_change().at + self.sim.network().config.latency.1;
-        Some(Row { is_routine, ..Row::new(RowKind::Win, None, title, vec![text]) })
+        Some(Row { is_routine, ..row })
     }
 
     fn describe_tally(&self, attempt: &Attempt) -> String {
@@ -55,33 +56,36 @@ impl Teller<'_> {
     }
 
     /// Says how the failure will be noticed.
-    fn describe_detector(&self) -> String {
+    fn awaited_detection(&self) -> Row {
+        let title = phase_name(self.sim, self.failover, PhaseKind::Detection);
+        let row = |text| Row::new(RowKind::Detection, None, title, vec![text]);
         let timeout = format_duration(self.sim.failover_rules().timeout);
         match self.failover.cause.problem {
-            Problem::Rival(_) => t!("failover-awaits-heartbeat").into(),
-            Problem::Startup => self.next_timeout(),
+            Problem::Rival(_) => row(t!("failover-awaits-heartbeat").into()),
+            Problem::Startup => self.next_timeout(row),
             _ if self.sim.nodes().any(|node| self.sim.inspect(node.id()).leader_expiry.is_some()) => {
-                t!("failover-awaits-lapse", timeout)
+                row(t!("failover-awaits-lapse", timeout))
             }
             _ if self.sim.has_service() => {
-                t!("failover-awaits-expiry", service = self.service, leader = self.old_leader(), timeout)
+                row(t!("failover-awaits-expiry", service = self.service, leader = self.old_leader(), timeout))
             }
             _ if self.sim.facts().has_late_heartbeats(self.failover) => {
-                t!("failover-awaits-silence", leader = self.old_leader())
+                row(t!("failover-awaits-silence", leader = self.old_leader()))
             }
-            _ => self.next_timeout(),
+            _ => self.next_timeout(row),
         }
     }
 
-    /// Says whose timer runs out next.
-    fn next_timeout(&self) -> String {
+    /// Says whose timer runs out next. `row` turns that sentence into a row.
+    fn next_timeout(&self, row: impl FnOnce(String) -> Row) -> Row {
         if self.sim.now() < self.words.last_scripted_timeout {
-            return t!("headline-scripted-timeout").into();
+            return row(t!("headline-scripted-timeout").into());
         }
-        let Some((due_at, node)) = self.sim.facts().next_timeout() else { return t!("headline-no-timers").into() };
+        let Some((due_at, node)) = self.sim.facts().next_timeout() else { return row(t!("headline-no-timers").into()) };
         let id = if self.failover.previous.is_some() { "runs" } else { "waits" };
-        self.words.sentence("headline", id, |key| {
+        let text = self.words.sentence("headline", id, |key| {
             Some(if key == "node" { node.to_string() } else { format_duration(due_at - self.sim.now()) })
-        })
+        });
+        Row { counter: Some(Counter::Countdown), ..row(text) }
     }
 }

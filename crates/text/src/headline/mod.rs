@@ -15,7 +15,7 @@ pub use regions::describe_region_failures;
 pub use status::{leader_title, status_title};
 pub use violations::describe_violation;
 
-use crate::failover::{Account, RowKind, tell};
+use crate::failover::{Account, Counter, RowKind, tell};
 use crate::formatting::join_sentences;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
@@ -43,13 +43,15 @@ pub struct Headline {
     pub title: String,
     /// What matters most now, for a view that has no room for the `account`.
     pub details: String,
+    /// Set if `details` is a counter.
+    pub counter: Option<Counter>,
     /// The failover, while it is the news. Its outcome, if it has one, can replace the title.
     pub account: Option<Account>,
 }
 
 impl Headline {
     pub fn new(severity: Severity, title: impl Into<String>, details: impl Into<String>) -> Headline {
-        Headline { severity, title: title.into(), details: details.into(), account: None }
+        Headline { severity, title: title.into(), details: details.into(), counter: None, account: None }
     }
 
     /// The title to show above the rows of the account.
@@ -83,13 +85,14 @@ fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
     let has_own_title = key_moment.is_some() || facts.has_split_brain();
     let mut headline = key_moment.unwrap_or_else(|| {
         let note = if has_rows || is_ongoing { read } else { cluster_notes(words, sim).into_iter().next() };
-        let details = note.or_else(|| summarize(sim, account.as_ref()?)).unwrap_or_else(|| notes::describe_rest(sim));
+        let summary = note.map(|note| (note, None)).or_else(|| summarize(sim, account.as_ref()?));
+        let (details, counter) = summary.unwrap_or_else(|| (notes::describe_rest(sim), None));
         let severity = match failover {
             Some(failover) if facts.cost(failover).loses_writes() => Severity::DataLoss,
             _ if facts.has_split_brain() => Severity::SplitBrain,
             _ => Severity::Normal,
         };
-        Headline::new(severity, status_title(words, sim), details)
+        Headline { counter, ..Headline::new(severity, status_title(words, sim), details) }
     });
     if let Some(account) = &mut account {
         // Above the rows, the winner is the news, not an old leader that can do no harm.
@@ -117,19 +120,19 @@ fn store_headline(words: &Words, sim: &dyn Simulation) -> Option<Headline> {
 }
 
 /// The part of an account that goes with the title.
-fn summarize(sim: &dyn Simulation, account: &Account) -> Option<String> {
+fn summarize(sim: &dyn Simulation, account: &Account) -> Option<(String, Option<Counter>)> {
     let failover = sim.facts().latest_failover()?;
     let last = account.rows.last()?;
-    let text_of = |kind| account.row(kind).map(|row| row.text.clone());
+    let text_of = |kind| account.row(kind).map(|row| (row.text.clone(), row.counter));
     match last.kind {
-        RowKind::Cost if last.is_alarming => Some(last.in_full()),
-        RowKind::Cost if sim.facts().acting_leaders().len() > 1 && !last.text.is_empty() => Some(last.text.clone()),
+        RowKind::Cost if last.is_alarming => Some((last.in_full(), None)),
+        RowKind::Cost if sim.facts().acting_leaders().len() > 1 && !last.text.is_empty() => text_of(RowKind::Cost),
         RowKind::Cost if failover.previous.is_none() => text_of(RowKind::Win),
-        RowKind::Cost => Some(format!("{} {}.", text_of(RowKind::Win)?, last.title)),
+        RowKind::Cost => Some((format!("{} {}.", account.row(RowKind::Win)?.text, last.title), None)),
         RowKind::Win if sim.facts().activity(failover).is_some_and(Activity::is_setback) => {
             text_of(RowKind::Setbacks).or_else(|| text_of(RowKind::Win))
         }
-        RowKind::Win if last.mark.is_some() && sim.facts().has_rival_claims() => Some(last.in_full()),
-        _ => Some(last.text.clone()),
+        RowKind::Win if last.mark.is_some() && sim.facts().has_rival_claims() => Some((last.in_full(), None)),
+        _ => Some((last.text.clone(), last.counter)),
     }
 }
