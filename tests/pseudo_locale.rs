@@ -147,7 +147,7 @@ fn scan_state(detector: &mut Detector, context: &str, words: &Words, sim: &dyn S
     for question in questions {
         let explanation = explain(words, sim, question);
         detector.scan(context, &explanation.question);
-        explanation.steps.iter().for_each(|step| detector.scan(context, &step.text));
+        explanation.steps.iter().for_each(|step| detector.scan(context, &step.text()));
     }
     for status in sim.invariants() {
         detector.scan(context, &words.name("property", status.invariant.id));

@@ -41,12 +41,15 @@ bully-headline-before = Der Knoten, dessen Timeout zuerst abläuft, sendet Elect
 ## Messages
 
 bully-message-election = Election-Nachricht
+bully-message-election-short = Election
 bully-message-election-sent = { $from } sendet Election an { $to }.
 bully-message-election-delivered = { $to } erhält Election von { $from }, dessen ID niedriger ist.
 bully-message-ok = OK-Nachricht
+bully-message-ok-short = OK
 bully-message-ok-sent = { $from } antwortet { $to } mit OK und übernimmt die Wahl.
 bully-message-ok-delivered = { $to } erhält OK von { $from }. Ein höherer Knoten läuft also noch.
 bully-message-coordinator = Coordinator-Nachricht
+bully-message-coordinator-short = Coordinator
 bully-message-coordinator-sent = { $from } sendet Coordinator an { $to } und gibt so den Wahlsieg bekannt.
 bully-message-coordinator-delivered = { $to } erhält Coordinator von { $from }.
 bully-message-heartbeat = Heartbeat

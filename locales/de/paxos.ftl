@@ -62,22 +62,22 @@ paxos-single-button-timeout_now = Jetzt Prepare senden
 paxos-single-action-request = den Vorschlag „{ $value }“ an { $who } gesendet
 paxos-single-event-asked_write = Ein Client bittet { $at }, „{ $value }“ vorzuschlagen.
 paxos-single-event-written = { $at } meldet dem Client, dass sein Wert gewählt ist.
-paxos-single-message-prepare-sent = { $from } sendet Prepare für Ballot { $ballot }·N{ $by } an { $to }.
-paxos-single-message-prepare-delivered = { $to } erhält Prepare für Ballot { $ballot }·N{ $by }.
+paxos-single-message-prepare-sent = { $from } sendet Prepare für Ballot { $ballot } an { $to }.
+paxos-single-message-prepare-delivered = { $to } erhält Prepare für Ballot { $ballot }.
 paxos-single-message-promise-sent =
     { $accepted_slots ->
-        [0] { $from } sendet für Ballot { $ballot }·N{ $by } ein Promise an { $to } und meldet keinen akzeptierten Wert.
-       *[other] { $from } sendet für Ballot { $ballot }·N{ $by } ein Promise an { $to } und meldet den in Ballot { $accepted_ballot }·N{ $accepted_by } akzeptierten Wert.
+        [0] { $from } sendet für Ballot { $ballot } ein Promise an { $to } und meldet keinen akzeptierten Wert.
+       *[other] { $from } sendet für Ballot { $ballot } ein Promise an { $to } und meldet den in Ballot { $accepted_ballot } akzeptierten Wert.
     }
 paxos-single-message-promise-delivered =
     { $accepted_slots ->
-        [0] { $to } empfängt das Promise von { $from } für Ballot { $ballot }·N{ $by }, das keinen akzeptierten Wert meldet.
-       *[other] { $to } empfängt das Promise von { $from } für Ballot { $ballot }·N{ $by }, das den in Ballot { $accepted_ballot }·N{ $accepted_by } akzeptierten Wert meldet.
+        [0] { $to } empfängt das Promise von { $from } für Ballot { $ballot }, das keinen akzeptierten Wert meldet.
+       *[other] { $to } empfängt das Promise von { $from } für Ballot { $ballot }, das den in Ballot { $accepted_ballot } akzeptierten Wert meldet.
     }
-paxos-single-message-accept-sent = { $from } sendet Accept mit „{ $value }“ in Ballot { $ballot }·N{ $by } an { $to }.
-paxos-single-message-accept-delivered = { $to } erhält von { $from } Accept mit „{ $value }“ in Ballot { $ballot }·N{ $by }.
-paxos-single-message-accepted-sent = { $from } sendet Accepted mit „{ $value }“ in Ballot { $ballot }·N{ $by } an { $to }.
-paxos-single-message-accepted-delivered = { $to } erhält von { $from } Accepted mit „{ $value }“ in Ballot { $ballot }·N{ $by }.
+paxos-single-message-accept-sent = { $from } sendet Accept mit „{ $value }“ in Ballot { $ballot } an { $to }.
+paxos-single-message-accept-delivered = { $to } erhält von { $from } Accept mit „{ $value }“ in Ballot { $ballot }.
+paxos-single-message-accepted-sent = { $from } sendet Accepted mit „{ $value }“ in Ballot { $ballot } an { $to }.
+paxos-single-message-accepted-delivered = { $to } erhält von { $from } Accepted mit „{ $value }“ in Ballot { $ballot }.
 paxos-single-report-chosen = { $at } erfährt den gewählten Wert, weil ihn eine Mehrheit im selben Ballot akzeptiert hat.
 paxos-single-report-adopted = { $at } übernimmt den Wert, den ein Promise gemeldet hat.
 paxos-single-headline-before = Sieh zu, welcher Proposer eine Mehrheit für seinen Wert bekommt.
@@ -101,35 +101,35 @@ paxos-rule_on-running = P-12
 ## Messages. A ballot is written as its number and its proposer: 3·N2.
 
 paxos-message-prepare = Prepare
-paxos-message-prepare-sent = { $from } sendet Prepare für Ballot { $ballot }·N{ $by } ab Slot { $slot } an { $to }.
-paxos-message-prepare-delivered = { $to } empfängt Prepare für Ballot { $ballot }·N{ $by } ab Slot { $slot }.
+paxos-message-prepare-sent = { $from } sendet Prepare für Ballot { $ballot } ab Slot { $slot } an { $to }.
+paxos-message-prepare-delivered = { $to } empfängt Prepare für Ballot { $ballot } ab Slot { $slot }.
 paxos-message-promise = Promise
 paxos-message-promise-sent =
     { $accepted_slots ->
-        [0] { $from } sendet Promise für Ballot { $ballot }·N{ $by } an { $to } und meldet keine akzeptierten Werte.
-        [one] { $from } sendet Promise für Ballot { $ballot }·N{ $by } an { $to } und meldet { $accepted_slots } akzeptierten Slot.
-       *[other] { $from } sendet Promise für Ballot { $ballot }·N{ $by } an { $to } und meldet { $accepted_slots } akzeptierte Slots.
+        [0] { $from } sendet Promise für Ballot { $ballot } an { $to } und meldet keine akzeptierten Werte.
+        [one] { $from } sendet Promise für Ballot { $ballot } an { $to } und meldet { $accepted_slots } akzeptierten Slot.
+       *[other] { $from } sendet Promise für Ballot { $ballot } an { $to } und meldet { $accepted_slots } akzeptierte Slots.
     }
 paxos-message-promise-delivered =
     { $accepted_slots ->
-        [0] { $to } empfängt das Promise von { $from } für Ballot { $ballot }·N{ $by } ohne akzeptierte Werte.
-        [one] { $to } empfängt das Promise von { $from } für Ballot { $ballot }·N{ $by } mit { $accepted_slots } akzeptierten Slot.
-       *[other] { $to } empfängt das Promise von { $from } für Ballot { $ballot }·N{ $by } mit { $accepted_slots } akzeptierten Slots.
+        [0] { $to } empfängt das Promise von { $from } für Ballot { $ballot } ohne akzeptierte Werte.
+        [one] { $to } empfängt das Promise von { $from } für Ballot { $ballot } mit { $accepted_slots } akzeptierten Slot.
+       *[other] { $to } empfängt das Promise von { $from } für Ballot { $ballot } mit { $accepted_slots } akzeptierten Slots.
     }
 paxos-message-accept = Accept
-paxos-message-accept-sent = { $from } sendet Accept für Slot { $slot } mit Ballot { $ballot }·N{ $by } an { $to }.
-paxos-message-accept-delivered = { $to } empfängt Accept von { $from } für Slot { $slot } mit Ballot { $ballot }·N{ $by }.
+paxos-message-accept-sent = { $from } sendet Accept für Slot { $slot } mit Ballot { $ballot } an { $to }.
+paxos-message-accept-delivered = { $to } empfängt Accept von { $from } für Slot { $slot } mit Ballot { $ballot }.
 paxos-message-accepted = Accepted
-paxos-message-accepted-sent = { $from } sendet Accepted für Slot { $slot } mit Ballot { $ballot }·N{ $by } an { $to }.
-paxos-message-accepted-delivered = { $to } empfängt Accepted von { $from } für Slot { $slot } mit Ballot { $ballot }·N{ $by }.
+paxos-message-accepted-sent = { $from } sendet Accepted für Slot { $slot } mit Ballot { $ballot } an { $to }.
+paxos-message-accepted-delivered = { $to } empfängt Accepted von { $from } für Slot { $slot } mit Ballot { $ballot }.
 paxos-message-nack = Nack
-paxos-message-nack-sent = { $from } sendet Nack für Ballot { $ballot }·N{ $by } an { $to }, weil er bereits Ballot { $promised }·N{ $promised_by } zugesagt hat.
-paxos-message-nack-sent-leased = { $from } sendet Nack für Ballot { $ballot }·N{ $by } an { $to }, weil er einem anderen Knoten eine Lease gewährt hat.
-paxos-message-nack-delivered = { $to } empfängt Nack für Ballot { $ballot }·N{ $by } von { $from }, der bereits Ballot { $promised }·N{ $promised_by } zugesagt hat.
-paxos-message-nack-delivered-leased = { $to } empfängt Nack für Ballot { $ballot }·N{ $by } von { $from }, der einem anderen Knoten eine Lease gewährt hat.
+paxos-message-nack-sent = { $from } sendet Nack für Ballot { $ballot } an { $to }, weil er bereits Ballot { $promised } zugesagt hat.
+paxos-message-nack-sent-leased = { $from } sendet Nack für Ballot { $ballot } an { $to }, weil er einem anderen Knoten eine Lease gewährt hat.
+paxos-message-nack-delivered = { $to } empfängt Nack für Ballot { $ballot } von { $from }, der bereits Ballot { $promised } zugesagt hat.
+paxos-message-nack-delivered-leased = { $to } empfängt Nack für Ballot { $ballot } von { $from }, der einem anderen Knoten eine Lease gewährt hat.
 paxos-message-heartbeat = Heartbeat
-paxos-message-heartbeat-sent = { $from } sendet einen Heartbeat für Ballot { $ballot }·N{ $by } an { $to }.
-paxos-message-heartbeat-delivered = { $to } empfängt einen Heartbeat von { $from } für Ballot { $ballot }·N{ $by }.
+paxos-message-heartbeat-sent = { $from } sendet einen Heartbeat für Ballot { $ballot } an { $to }.
+paxos-message-heartbeat-delivered = { $to } empfängt einen Heartbeat von { $from } für Ballot { $ballot }.
 paxos-message-heartbeat_reply = Heartbeat-Antwort
 paxos-message-heartbeat_reply-sent =
     { $chosen ->
@@ -142,6 +142,7 @@ paxos-message-heartbeat_reply-delivered =
        *[other] { $to } empfängt eine Heartbeat-Antwort von { $from }, der { $chosen } Slots gelernt hat.
     }
 paxos-message-chosen = Catch-up-Nachricht
+paxos-message-chosen-short = Catch-up
 paxos-message-chosen-sent =
     { $count ->
         [one] { $from } sendet { $count } gewählten Wert ab Slot { $slot } an { $to }.

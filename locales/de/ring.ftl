@@ -34,9 +34,11 @@ ring-headline-before = Der Knoten, dessen Timeout zuerst abläuft, schickt seine
 ## Messages
 
 ring-message-election = Election-Nachricht
+ring-message-election-short = Election
 ring-message-election-sent = { $from } sendet Election mit ID { $candidate } an { $to }.
 ring-message-election-delivered = { $to } erhält Election mit ID { $candidate } von { $from }.
 ring-message-elected = Elected-Nachricht
+ring-message-elected-short = Elected
 ring-message-elected-sent = { $from } sendet Elected an { $to } und gibt N{ $leader } als Leader bekannt.
 ring-message-elected-delivered = { $to } erhält Elected von { $from } und erfährt, dass N{ $leader } Leader ist.
 ring-message-alive = Heartbeat

@@ -70,6 +70,8 @@ system-repeat =
         [invoice] Rechnung { $number } doppelt
        *[payment] Zahlung { $number } doppelt
     }
+system-repeat-rejected = Duplikat abgelehnt
+system-repeat-ignored = nicht erneut
 system-site = { $site }: { $count } von { $total } { $service }-Mitgliedern
 system-site-short = { $site }: { $service } ×{ $count }
 

@@ -41,12 +41,15 @@ bully-headline-before = The first node to time out sends an Election message to 
 ## Messages
 
 bully-message-election = Election message
+bully-message-election-short = Election
 bully-message-election-sent = { $from } sends Election to { $to }.
 bully-message-election-delivered = { $to } receives Election from { $from }, which has a lower ID.
 bully-message-ok = OK message
+bully-message-ok-short = OK
 bully-message-ok-sent = { $from } replies OK to { $to } and takes over the election.
 bully-message-ok-delivered = { $to } receives OK from { $from } and learns that a node with a higher ID is alive.
 bully-message-coordinator = Coordinator message
+bully-message-coordinator-short = Coordinator
 bully-message-coordinator-sent = { $from } sends Coordinator to { $to } to announce that it has won the election.
 bully-message-coordinator-delivered = { $to } receives Coordinator from { $from }.
 bully-message-heartbeat = heartbeat

@@ -62,22 +62,22 @@ paxos-single-button-timeout_now = Send Prepare now
 paxos-single-action-request = asked { $who } to propose "{ $value }"
 paxos-single-event-asked_write = A client asks { $at } to propose "{ $value }".
 paxos-single-event-written = { $at } tells the client that its value is chosen.
-paxos-single-message-prepare-sent = { $from } sends Prepare to { $to } for ballot { $ballot }·N{ $by }.
-paxos-single-message-prepare-delivered = { $to } receives Prepare for ballot { $ballot }·N{ $by }.
+paxos-single-message-prepare-sent = { $from } sends Prepare to { $to } for ballot { $ballot }.
+paxos-single-message-prepare-delivered = { $to } receives Prepare for ballot { $ballot }.
 paxos-single-message-promise-sent =
     { $accepted_slots ->
-        [0] { $from } sends Promise to { $to } for ballot { $ballot }·N{ $by }, reporting no accepted value.
-       *[other] { $from } sends Promise to { $to } for ballot { $ballot }·N{ $by }, reporting the value that it accepted in ballot { $accepted_ballot }·N{ $accepted_by }.
+        [0] { $from } sends Promise to { $to } for ballot { $ballot }, reporting no accepted value.
+       *[other] { $from } sends Promise to { $to } for ballot { $ballot }, reporting the value that it accepted in ballot { $accepted_ballot }.
     }
 paxos-single-message-promise-delivered =
     { $accepted_slots ->
-        [0] { $to } receives { $from }'s Promise for ballot { $ballot }·N{ $by }, which reports no accepted value.
-       *[other] { $to } receives { $from }'s Promise for ballot { $ballot }·N{ $by }, which reports the value accepted in ballot { $accepted_ballot }·N{ $accepted_by }.
+        [0] { $to } receives { $from }'s Promise for ballot { $ballot }, which reports no accepted value.
+       *[other] { $to } receives { $from }'s Promise for ballot { $ballot }, which reports the value accepted in ballot { $accepted_ballot }.
     }
-paxos-single-message-accept-sent = { $from } sends Accept with "{ $value }" to { $to } in ballot { $ballot }·N{ $by }.
-paxos-single-message-accept-delivered = { $to } receives Accept with "{ $value }" from { $from } in ballot { $ballot }·N{ $by }.
-paxos-single-message-accepted-sent = { $from } sends Accepted with "{ $value }" to { $to } in ballot { $ballot }·N{ $by }.
-paxos-single-message-accepted-delivered = { $to } receives Accepted with "{ $value }" from { $from } in ballot { $ballot }·N{ $by }.
+paxos-single-message-accept-sent = { $from } sends Accept with "{ $value }" to { $to } in ballot { $ballot }.
+paxos-single-message-accept-delivered = { $to } receives Accept with "{ $value }" from { $from } in ballot { $ballot }.
+paxos-single-message-accepted-sent = { $from } sends Accepted with "{ $value }" to { $to } in ballot { $ballot }.
+paxos-single-message-accepted-delivered = { $to } receives Accepted with "{ $value }" from { $from } in ballot { $ballot }.
 paxos-single-report-chosen = { $at } learns the chosen value, because a majority has accepted it in the same ballot.
 paxos-single-report-adopted = { $at } adopts the value that a Promise reported.
 paxos-single-headline-before = Watch which proposer gets a majority to accept its value.
@@ -101,35 +101,35 @@ paxos-rule_on-running = P-12
 ## Messages. A ballot is written as its number and its proposer: 3·N2.
 
 paxos-message-prepare = Prepare
-paxos-message-prepare-sent = { $from } sends Prepare to { $to } for ballot { $ballot }·N{ $by }, starting at slot { $slot }.
-paxos-message-prepare-delivered = { $to } receives Prepare for ballot { $ballot }·N{ $by }, starting at slot { $slot }.
+paxos-message-prepare-sent = { $from } sends Prepare to { $to } for ballot { $ballot }, starting at slot { $slot }.
+paxos-message-prepare-delivered = { $to } receives Prepare for ballot { $ballot }, starting at slot { $slot }.
 paxos-message-promise = Promise
 paxos-message-promise-sent =
     { $accepted_slots ->
-        [0] { $from } sends Promise to { $to } for ballot { $ballot }·N{ $by }, reporting no accepted values.
-        [one] { $from } sends Promise to { $to } for ballot { $ballot }·N{ $by }, reporting an accepted value for { $accepted_slots } slot.
-       *[other] { $from } sends Promise to { $to } for ballot { $ballot }·N{ $by }, reporting accepted values for { $accepted_slots } slots.
+        [0] { $from } sends Promise to { $to } for ballot { $ballot }, reporting no accepted values.
+        [one] { $from } sends Promise to { $to } for ballot { $ballot }, reporting an accepted value for { $accepted_slots } slot.
+       *[other] { $from } sends Promise to { $to } for ballot { $ballot }, reporting accepted values for { $accepted_slots } slots.
     }
 paxos-message-promise-delivered =
     { $accepted_slots ->
-        [0] { $to } receives { $from }'s Promise for ballot { $ballot }·N{ $by }, which reports no accepted values.
-        [one] { $to } receives { $from }'s Promise for ballot { $ballot }·N{ $by }, which reports an accepted value for { $accepted_slots } slot.
-       *[other] { $to } receives { $from }'s Promise for ballot { $ballot }·N{ $by }, which reports accepted values for { $accepted_slots } slots.
+        [0] { $to } receives { $from }'s Promise for ballot { $ballot }, which reports no accepted values.
+        [one] { $to } receives { $from }'s Promise for ballot { $ballot }, which reports an accepted value for { $accepted_slots } slot.
+       *[other] { $to } receives { $from }'s Promise for ballot { $ballot }, which reports accepted values for { $accepted_slots } slots.
     }
 paxos-message-accept = Accept
-paxos-message-accept-sent = { $from } sends Accept to { $to } for slot { $slot } in ballot { $ballot }·N{ $by }.
-paxos-message-accept-delivered = { $to } receives Accept from { $from } for slot { $slot } in ballot { $ballot }·N{ $by }.
+paxos-message-accept-sent = { $from } sends Accept to { $to } for slot { $slot } in ballot { $ballot }.
+paxos-message-accept-delivered = { $to } receives Accept from { $from } for slot { $slot } in ballot { $ballot }.
 paxos-message-accepted = Accepted
-paxos-message-accepted-sent = { $from } sends Accepted to { $to } for slot { $slot } in ballot { $ballot }·N{ $by }.
-paxos-message-accepted-delivered = { $to } receives Accepted from { $from } for slot { $slot } in ballot { $ballot }·N{ $by }.
+paxos-message-accepted-sent = { $from } sends Accepted to { $to } for slot { $slot } in ballot { $ballot }.
+paxos-message-accepted-delivered = { $to } receives Accepted from { $from } for slot { $slot } in ballot { $ballot }.
 paxos-message-nack = Nack
-paxos-message-nack-sent = { $from } sends Nack to { $to } for ballot { $ballot }·N{ $by } because it has promised ballot { $promised }·N{ $promised_by }.
-paxos-message-nack-sent-leased = { $from } sends Nack to { $to } for ballot { $ballot }·N{ $by } because it has granted a lease to another node.
-paxos-message-nack-delivered = { $to } receives Nack for ballot { $ballot }·N{ $by } from { $from }, which has promised ballot { $promised }·N{ $promised_by }.
-paxos-message-nack-delivered-leased = { $to } receives Nack for ballot { $ballot }·N{ $by } from { $from }, which has granted a lease to another node.
+paxos-message-nack-sent = { $from } sends Nack to { $to } for ballot { $ballot } because it has promised ballot { $promised }.
+paxos-message-nack-sent-leased = { $from } sends Nack to { $to } for ballot { $ballot } because it has granted a lease to another node.
+paxos-message-nack-delivered = { $to } receives Nack for ballot { $ballot } from { $from }, which has promised ballot { $promised }.
+paxos-message-nack-delivered-leased = { $to } receives Nack for ballot { $ballot } from { $from }, which has granted a lease to another node.
 paxos-message-heartbeat = heartbeat
-paxos-message-heartbeat-sent = { $from } sends a heartbeat to { $to } for ballot { $ballot }·N{ $by }.
-paxos-message-heartbeat-delivered = { $to } receives a heartbeat from { $from } for ballot { $ballot }·N{ $by }.
+paxos-message-heartbeat-sent = { $from } sends a heartbeat to { $to } for ballot { $ballot }.
+paxos-message-heartbeat-delivered = { $to } receives a heartbeat from { $from } for ballot { $ballot }.
 paxos-message-heartbeat_reply = heartbeat reply
 paxos-message-heartbeat_reply-sent =
     { $chosen ->
@@ -142,6 +142,7 @@ paxos-message-heartbeat_reply-delivered =
        *[other] { $to } receives a heartbeat reply from { $from }, which has learned the values of { $chosen } slots.
     }
 paxos-message-chosen = catch-up message
+paxos-message-chosen-short = catch-up
 paxos-message-chosen-sent =
     { $count ->
         [one] { $from } sends { $count } chosen value to { $to } for slot { $slot }.

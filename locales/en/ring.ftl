@@ -34,9 +34,11 @@ ring-headline-before = The first node to time out sends its ID around the ring.
 ## Messages
 
 ring-message-election = Election message
+ring-message-election-short = Election
 ring-message-election-sent = { $from } sends Election with ID { $candidate } to { $to }.
 ring-message-election-delivered = { $to } receives Election with ID { $candidate } from { $from }.
 ring-message-elected = Elected message
+ring-message-elected-short = Elected
 ring-message-elected-sent = { $from } sends Elected to { $to }, announcing N{ $leader } as the leader.
 ring-message-elected-delivered = { $to } receives Elected from { $from } and learns that N{ $leader } is the leader.
 ring-message-alive = heartbeat

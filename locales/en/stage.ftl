@@ -326,7 +326,11 @@ stage-side-cut-off-short = Cut off
 stage-side-no-clients = No client reaches the service
 stage-side-no-service-quorum = No service quorum
 stage-region-down = { $region } is down
+stage-region-down-below-name = is down
+stage-region-down-short = down
 stage-region-cut-off = { $region } is cut off
+stage-region-cut-off-below-name = is cut off
+stage-region-cut-off-short = cut off
 # Follows the latency between two regions.
 stage-one-way = one way
 stage-other-links = Other links: { $time }

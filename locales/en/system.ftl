@@ -70,6 +70,8 @@ system-repeat =
         [invoice] sent invoice { $number } again
        *[payment] made payment { $number } again
     }
+system-repeat-rejected = 2nd claim rejected
+system-repeat-ignored = repeat ignored
 system-site = { $site }: { $count } of { $total } { $service } members
 system-site-short = { $site }: { $service } ×{ $count }
 

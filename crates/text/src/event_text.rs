@@ -125,9 +125,8 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
             None => (Topic::Actions, false, t!("event-line-unknown-action").into()),
         },
         EventKind::ActionFailed => {
-            let reason = event.cause.and_then(|cause| sim.history().event(cause)?.reason);
             let target = Some(process).filter(|&process| process != ProcessId::Store);
-            (Topic::Actions, false, describe_refusal(words, sim, target, reason.unwrap_or(Reason("nothing_to_do"))))
+            (Topic::Actions, false, describe_refusal(words, sim, target, refusal_reason(sim, event)))
         }
     }
 }
@@ -286,13 +285,13 @@ pub fn numbered_argument(process: ProcessId, numbers: &[u64; 3], key: &str) -> O
 }
 
 fn describe_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, verb: &str) -> String {
-    // If ballots aren't unique to a proposer, their proposer field is 0, which is not a node.
-    format_message(words, sim, message, verb).replace("·N0", "")
-}
-
-fn format_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, verb: &str) -> String {
     let Some(kind) = message_kind(sim, message.kind) else { return String::new() };
     let field = |key: &str| format_field(kind, &message.values, key);
+    // If ballots aren't unique to a proposer, their proposer field is 0, which is not a node.
+    let ballot = |round: &str, proposer: &str| match kind.field(&message.values, proposer) {
+        None | Some(0 | ABSENT) => field(round),
+        Some(proposer) => Some(format!("{}·N{proposer}", field(round)?)),
+    };
     let value = |key: &str| match key {
         "from" => Some(message.from.to_string()),
         "to" => Some(message.to.to_string()),
@@ -303,7 +302,9 @@ fn format_message(words: &Words, sim: &dyn Simulation, message: &MessageRef, ver
             Some(sim.labels().ids.of_number(message.values[0]).to_string())
         }
         // A Paxos token is a whole ballot: the round and the proposer.
-        "token" | "seen" => field(key).map(|number| field("by").map_or(number.clone(), |by| format!("{number}·N{by}"))),
+        "ballot" | "token" | "seen" => ballot(key, "by"),
+        "accepted_ballot" => ballot(key, "accepted_by"),
+        "promised" => ballot(key, "promised_by"),
         _ => field(key),
     };
     let lacks_token = kind.fields.contains(&"token") && value("token").is_none();
@@ -330,6 +331,11 @@ fn format_field(kind: &MessageKind, values: &[u64], key: &str) -> Option<String>
 pub fn format_field_value(kind: &MessageKind, field: &str, number: u64) -> String {
     let is_text = field == "value" && number != 0 && kind.fields.contains(&"ballot");
     if is_text { printable(&ShortText::from_u64(number).to_string()) } else { format_number(number) }
+}
+
+/// Why an action had no effect, given its `ActionFailed` event.
+pub fn refusal_reason(sim: &dyn Simulation, event: &Event) -> Reason {
+    event.cause.and_then(|cause| sim.history().event(cause)?.reason).unwrap_or(Reason("nothing_to_do"))
 }
 
 /// The id under which the translation catalog describes why a message was lost, such as `cut`.

@@ -41,22 +41,24 @@ pub fn printed_span(from: Micros, until: Micros) -> Micros {
 
 /// Formats a duration with its unit: `96 ms`, `12.5 s`, `250 µs`.
 pub fn format_duration(duration: Micros) -> String {
-    if duration == 0 {
-        return "0 ms".into();
-    }
-    if duration < MILLISECOND {
-        return format!("{duration} µs");
-    }
-    if duration < 10 * SECOND {
-        let tenths = duration % MILLISECOND / 100;
-        if tenths > 0 && duration < 10 * MILLISECOND {
-            return format!("{}{}{tenths} ms", duration / MILLISECOND, decimal_separator());
-        }
-        return format!("{} ms", format_number(duration / MILLISECOND));
-    }
-    match duration % SECOND / (100 * MILLISECOND) {
-        0 => format!("{} s", format_number(duration / SECOND)),
-        tenths => format!("{}{}{tenths} s", format_number(duration / SECOND), decimal_separator()),
+    let (number, unit) = duration_parts(duration);
+    format!("{number} {unit}")
+}
+
+/// The number and the unit that `format_duration` prints.
+pub fn duration_parts(duration: Micros) -> (String, &'static str) {
+    let with_tenths = |unit: Micros| match duration % unit / (unit / 10) {
+        0 => format_number(duration / unit),
+        tenths => format!("{}{}{tenths}", format_number(duration / unit), decimal_separator()),
+    };
+    if (1..MILLISECOND).contains(&duration) {
+        (duration.to_string(), "µs")
+    } else if duration < 10 * MILLISECOND {
+        (with_tenths(MILLISECOND), "ms")
+    } else if duration < 10 * SECOND {
+        (format_number(duration / MILLISECOND), "ms")
+    } else {
+        (with_tenths(SECOND), "s")
     }
 }
 
@@ -94,11 +96,20 @@ pub fn format_exact_range((low, high): (Micros, Micros)) -> String {
     } else {
         (MILLISECOND, "ms")
     };
+    format!("{} {name}", format_range_in(unit, (low, high)))
+}
+
+/// Formats a range of durations in milliseconds, without rounding and without the unit: `30–40`.
+pub fn format_bare_range(range: (Micros, Micros)) -> String {
+    format_range_in(MILLISECOND, range)
+}
+
+fn format_range_in(unit: Micros, (low, high): (Micros, Micros)) -> String {
     let number = |time: Micros| match time % unit {
         0 => format_number(time / unit),
         rest => [&format_number(time / unit), decimal_separator(), format!("{rest:03}").trim_end_matches('0')].concat(),
     };
-    if low == high { format!("{} {name}", number(high)) } else { format!("{}–{} {name}", number(low), number(high)) }
+    if low == high { number(high) } else { format!("{}–{}", number(low), number(high)) }
 }
 
 /// Formats parts per million as a percentage: `30%`, `0.1%`.

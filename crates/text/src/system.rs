@@ -96,8 +96,8 @@ pub fn describe_app_outage(routing: Routing, outage: AppOutage) -> [String; 2] {
     terms.map(|terms| terms.join(" + "))
 }
 
-/// Such as "sent invoice 3 again".
-pub fn describe_repeat(sim: &dyn Simulation, repeat: &Repeat) -> String {
+/// Versions of a text such as "invoice 3: repeat ignored", longest first.
+pub fn describe_repeat(sim: &dyn Simulation, repeat: &Repeat) -> Vec<String> {
     let verdict = match repeat.stopped_by {
         Some(Safeguard::UniqueKey) if sim.workload().has_provider => "claimed",
         Some(Safeguard::UniqueKey) => "unique",
@@ -107,5 +107,11 @@ pub fn describe_repeat(sim: &dyn Simulation, repeat: &Repeat) -> String {
         None if sim.workload().named_job() == Job::Invoices => "invoice",
         None => "payment",
     };
-    t!("system-repeat", verdict, number = repeat.number)
+    let mut versions = vec![t!("system-repeat", verdict, number = repeat.number)];
+    match repeat.stopped_by {
+        Some(Safeguard::UniqueKey) => versions.push(t!("system-repeat-rejected").into()),
+        Some(Safeguard::IdempotencyKey) => versions.push(t!("system-repeat-ignored").into()),
+        Some(Safeguard::FencingToken) | None => {}
+    }
+    versions
 }

@@ -197,6 +197,8 @@ pub struct AcceptorState {
     pub truly_chosen: Option<(Term, String)>,
     /// The latest acceptances on disk, as `slot: ballot value`.
     pub stored_acceptances: String,
+    /// The ballot and value on disk for its lowest slot.
+    pub first_stored: Option<(Term, String)>,
     /// The first value that it knows to be chosen.
     pub first_chosen: Option<String>,
     /// Whether the node is running single-decree Paxos, which elects no leader.

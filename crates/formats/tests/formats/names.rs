@@ -176,7 +176,7 @@ fn no_description_of_a_named_run_has_a_default_name() {
             texts.extend(sim.history().events().rev().take(300).map(|event| describe_event(&words, sim, event).text));
             for question in nodes.flat_map(|node| node_questions(&words, sim, node)).chain([Question::Headline]) {
                 let explanation = explain(&words, sim, question);
-                texts.extend(explanation.steps.into_iter().map(|step| step.text).chain([explanation.question]));
+                texts.extend(explanation.steps.into_iter().map(|step| step.text()).chain([explanation.question]));
             }
             let options = StageOptions { boxes: Boxes::ALL, ..StageOptions::sized(900.0, 700.0) };
             let picture = Picture::new(StageState::from_sim(sim), &options);

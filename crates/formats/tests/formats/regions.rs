@@ -122,7 +122,7 @@ fn an_isolated_region_keeps_its_own_links() {
     );
     assert_eq!(network.cut_count, 16);
     let steps = explain(&Words::for_algorithm("raft"), sim.as_ref(), Question::NotLeader(Node(3))).steps;
-    assert!(steps.iter().any(|step| step.text.contains("isolated west")), "{steps:?}");
+    assert!(steps.iter().any(|step| step.text().contains("isolated west")), "{steps:?}");
     assert_eq!(run(&recording, 3_000).network().cut_count, 0);
 }
 

@@ -15,7 +15,7 @@ pub enum SubmissionError {
     Empty,
     #[error("{}", t!("grade-not-a-link"))]
     NotALink,
-    #[error("{}", first_sentence(&.0.messages()[0]))]
+    #[error("{}", .0.messages()[0])]
     InvalidRun(RunSourceError),
     #[error("{}", t!("grade-two-runs"))]
     TwoRuns,
@@ -100,8 +100,4 @@ fn parse_run(text: &str) -> Result<Recording, SubmissionError> {
         1 => Ok(source.recordings.remove(0)),
         _ => Err(SubmissionError::TwoRuns),
     }
-}
-
-fn first_sentence(text: &str) -> String {
-    text.split_once(". ").map_or_else(|| text.to_owned(), |(first, _)| format!("{first}."))
 }

@@ -74,7 +74,7 @@ impl Fork {
         let causes =
             deciding_event.map_or_else(Vec::new, |id| why::explain(words, sim, why::Question::Event(id)).steps);
         let rule = causes.first().and_then(|step| step.rule);
-        let causes = causes.into_iter().take(MAX_CAUSES).map(|step| (step.event, step.text)).collect();
+        let causes = causes.into_iter().take(MAX_CAUSES).map(|step| (step.event, step.text())).collect();
         let resolved_at = self.sim.now();
         Question { prompt, facts: Vec::new(), choices, correct, deciding_step, event_text, rule, causes, resolved_at }
     }

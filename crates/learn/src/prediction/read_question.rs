@@ -32,7 +32,8 @@ pub fn read(mut fork: Fork) -> QuestionResult {
     let id = find_read(clients).ok_or(PredictionError::NoRead)?;
     let request = *clients.request(id).ok_or(PredictionError::NoRead)?;
     let returned = read_value(&request);
-    let values = candidate_values(clients, ShortText::from_u64(request.value), returned.as_deref());
+    let found_nothing = request.outcome == RequestOutcome::Read { found: Some(0) };
+    let values = candidate_values(clients, ShortText::from_u64(request.value), returned.as_deref(), found_nothing);
     let at = request.completed.map_or_else(String::new, |(at, _)| format_instant(at));
     let response_args = [("who", request.process.to_string()), ("at", at)];
     let (correct, feedback) = match &returned {
@@ -52,7 +53,7 @@ pub fn read(mut fork: Fork) -> QuestionResult {
     };
     let value = |(index, value): (usize, &String)| {
         let detail = match index + 1 == values.len() {
-            _ if value == t!("read-no-value") => "",
+            _ if found_nothing && index == 0 => "",
             true => t!("predict-choice-read-latest"),
             false => t!("predict-choice-read-earlier"),
         };
@@ -67,11 +68,16 @@ pub fn read(mut fork: Fork) -> QuestionResult {
 }
 
 /// Answer choices for a read, oldest first: the last two written, or `returned` and the last one.
-fn candidate_values(clients: &ClientHistory, key: ShortText, returned: Option<&str>) -> Vec<String> {
+fn candidate_values(
+    clients: &ClientHistory,
+    key: ShortText,
+    returned: Option<&str>,
+    found_nothing: bool,
+) -> Vec<String> {
     let writes =
         clients.all().filter(|(_, request)| !request.is_read && ShortText::from_u64(request.value).is_visible_to(key));
     let mut values: Vec<String> = writes.map(|(_, request)| ShortText::from_u64(request.value).to_string()).collect();
-    if returned == Some(t!("read-no-value")) {
+    if found_nothing {
         values.insert(0, t!("read-no-value").into());
     }
     while values.len() > MAX_VALUES {

@@ -67,7 +67,7 @@ fn texts(words: &Words, sim: &dyn Simulation, since: u64) -> Vec<String> {
         assert!(!explanation.steps.is_empty(), "{}", explanation.question);
         texts.push(explanation.question);
         for step in explanation.steps {
-            texts.extend(step.rule.map(|rule| rule.text.to_owned()).into_iter().chain([step.text]));
+            texts.extend(step.rule.as_ref().map(|rule| rule.text.to_owned()).into_iter().chain([step.text()]));
         }
     }
     texts
@@ -142,9 +142,9 @@ fn why_follows_an_adopted_value_back_to_its_client() {
     let (words, mut player) = (Words::for_scenario(&setup.scenario), Player::new(setup.recording()).expect("a run"));
     player.advance(SECOND);
     let steps = explain(&words, player.sim(), Question::Headline).steps;
-    let texts: Vec<&str> = steps.iter().map(|step| step.text.as_str()).collect();
+    let texts: Vec<String> = steps.iter().map(|step| step.text()).collect();
     assert!(texts.iter().any(|text| text.starts_with("N1 sends Accept with \"apple\"")), "{texts:#?}");
-    assert_eq!(texts.last(), Some(&"A client asks N1 to propose \"apple\"."));
+    assert_eq!(texts.last().unwrap(), "A client asks N1 to propose \"apple\".");
 }
 
 #[test]

@@ -32,27 +32,34 @@ impl ObservedRun {
     /// diagnosis if it covers one of those events, or else with a note that the logs show nothing earlier.
     fn cause_steps(&self, event: Option<usize>) -> Vec<Step> {
         let events = event.map_or_else(Vec::new, |event| self.cause_chain(event));
-        let text = self.diagnosis_of(&events).unwrap_or(t!("logs-why-unknown")).to_owned();
-        let last = Step { event: None, at: None, text, rule: None };
+        let statements = self.diagnosis_of(&events).unwrap_or_else(|| vec![t!("logs-why-unknown").into()]);
+        let last = Step { event: None, at: None, statements, rule: None };
         let is_complete = events.len() <= MAX_STEPS;
         let steps = events.into_iter().take(MAX_STEPS).map(|event| self.event_step(event));
         steps.chain(is_complete.then_some(last)).collect()
     }
 
     /// The text of the diagnosis, if it names a cause and its incident happened at the time of one of `events`.
-    fn diagnosis_of(&self, events: &[usize]) -> Option<&str> {
+    fn diagnosis_of(&self, events: &[usize]) -> Option<Vec<String>> {
         let diagnosis = self.diagnosis.as_ref().filter(|diagnosis| diagnosis.cause != "unknown")?;
         let at = self.causes.iter().find(|(_, text)| *text == diagnosis.text)?.0?;
         let is_incident = |&event: &usize| {
             let event = &self.events[event];
             event.at == at && !matches!(event.kind, ObservedKind::BecameLeader { already: true, .. })
         };
-        events.iter().any(is_incident).then_some(&diagnosis.text)
+        let (lead, details) = diagnosis.split_lead();
+        let parts = [lead, details.trim_start()].into_iter().filter(|part| !part.is_empty());
+        events.iter().any(is_incident).then(|| parts.map(String::from).collect())
     }
 
     fn event_step(&self, event: usize) -> Step {
         let observed = &self.events[event];
-        Step { event: Some(event as u64), at: Some(observed.at), text: self.describe_event(observed), rule: None }
+        Step {
+            event: Some(event as u64),
+            at: Some(observed.at),
+            statements: vec![self.describe_event(observed)],
+            rule: None,
+        }
     }
 
     /// The index of the last of the first `event_count` events that changed the set of leaders.
@@ -74,7 +81,8 @@ impl ObservedRun {
             return Explanation::from_steps(t!("why-question-unknown-property").into(), Vec::new());
         };
         if invariant.violation.is_none() {
-            let steps = vec![Step { event: None, at: None, text: describe_checks(invariant.checks), rule: None }];
+            let steps =
+                vec![Step { event: None, at: None, statements: vec![describe_checks(invariant.checks)], rule: None }];
             return Explanation::from_steps(t!("why-question-property-holds", property = invariant.text), steps);
         }
         let steps = invariant.violating_events.into_iter().rev().map(|event| self.event_step(event)).collect();

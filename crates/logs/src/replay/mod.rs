@@ -6,7 +6,6 @@ mod animation;
 mod annotations;
 mod cited_passages;
 mod descriptions;
-mod diagnosis_lead;
 mod embed_status;
 mod explanations;
 mod inferred_faults;

@@ -84,6 +84,8 @@ pub struct ObservedDiagnosis {
     /// An ID such as `slow_disk`, or `unknown`.
     pub cause: String,
     pub text: String,
+    /// The start of `text`, up to the likely cause. Traces from older releases have none.
+    pub lead: String,
     pub lines: Vec<Citation>,
     pub checks: Vec<ObservedCheck>,
     /// The URL fragment of a simulation of this cause.
@@ -92,6 +94,13 @@ pub struct ObservedDiagnosis {
     pub missing: Option<String>,
     /// Further causes that the lines support.
     pub also: Vec<ObservedCause>,
+}
+
+impl ObservedDiagnosis {
+    /// Splits the text into its lead, which may be empty, and the details.
+    pub fn split_lead(&self) -> (&str, &str) {
+        self.text.strip_prefix(&self.lead).map_or(("", &self.text), |details| (&self.lead, details))
+    }
 }
 
 /// A metric or setting to check, with the URL of the documentation that describes it.

@@ -7,8 +7,9 @@ use super::reporter::Reporter;
 use super::statement::Statement;
 use super::text::Report;
 use crate::analyze::{ClusterLog, Tenure};
+use crate::diagnose::{Finding, Incident};
 use crate::line_ref::LineRef;
-use crate::parse::Advice;
+use crate::parse::{Advice, MemberId};
 use conclave_text::t;
 
 /// The most leaders that the short report lists. It leaves out the earlier ones.
@@ -60,17 +61,18 @@ impl Reporter<'_> {
 
     /// Lists the leaders, unless `diagnosis` already says all that the list would.
     fn list_leaders(&self, diagnosis: &Diagnosis<LineRef>) -> Option<Statement> {
-        let said = diagnosis.also.iter().fold(diagnosis.text.clone(), |said, other| said + &other.text).to_lowercase();
-        let is_said = |text: &str| said.contains(&text.to_lowercase());
+        let mut told = self.further_findings(&diagnosis.cause);
+        told.extend(self.findings.first().into_iter().chain(self.contact_loss()));
+        let is_named = |tenure: &Tenure| told.iter().any(|finding| self.involves(finding, tenure.leader));
+        let is_start_told = |tenure: &Tenure| told.iter().any(|finding| self.covers_start(finding, tenure));
         let is_listed = |tenure: &&Tenure| !tenure.resumed && !self.is_returning_stale_leader(tenure);
         let tenures: Vec<&Tenure> = self.tenures.iter().filter(is_listed).collect();
         let is_start_news = |tenure: &Tenure| {
             let start = tenure.from.filter(|_| self.is_excerpt && is_start_dated(tenure) && tenure.until.is_some());
-            start.is_some_and(|from| !is_said(&self.format_time(from)))
+            start.is_some() && !is_start_told(tenure)
         };
-        let is_news = |tenure: &&Tenure| {
-            tenure.term.is_some() && tenures.len() > 1 || !is_said(self.name(tenure.leader)) || is_start_news(tenure)
-        };
+        let is_news =
+            |tenure: &&Tenure| tenure.term.is_some() && tenures.len() > 1 || !is_named(tenure) || is_start_news(tenure);
         if !tenures.iter().any(is_news) && tenures.len() <= 2 || self.log.system.is_sharded {
             return None;
         }
@@ -78,7 +80,7 @@ impl Reporter<'_> {
             let term = tenure.term.map(|term| format!("{} {term}", self.vocab.term));
             let at = self.format_time(tenure.from.unwrap_or(tenure.first_seen.at));
             let time = match is_start_dated(tenure) {
-                _ if is_said(&at) || self.is_known_only_by_its_end(tenure) => None,
+                _ if is_start_told(tenure) || self.is_known_only_by_its_end(tenure) => None,
                 true => Some(t!("report-leaders-from", at)),
                 false => Some(t!("report-leaders-seen", at)),
             };
@@ -90,6 +92,30 @@ impl Reporter<'_> {
         let (omitted, shown) = tenures.split_at(tenures.len().saturating_sub(MAX_LEADERS));
         let entries = omitted.first().map(|_| "…".to_owned()).into_iter().chain(shown.iter().map(describe));
         Some(Statement::new(t!("report-leaders", leaders = entries.collect::<Vec<_>>().join(", ")), []))
+    }
+
+    /// Whether `finding` is about `member`, or names it as the lost or the next leader.
+    fn involves(&self, finding: &Finding, member: MemberId) -> bool {
+        let leader = match &finding.incident {
+            Incident::ContactLoss { leader, .. } | Incident::ReportedLoss { leader } => Some(*leader),
+            Incident::SharedLoss(loss) => loss.successor.map(|(successor, _)| successor),
+            _ => self.successor_in(finding).map(|next| next.leader),
+        };
+        finding.member == member || leader == Some(member)
+    }
+
+    /// Whether `finding` gives the time at which `tenure` began.
+    fn covers_start(&self, finding: &Finding, tenure: &Tenure) -> bool {
+        let start_of = |tenure: &Tenure| tenure.from.unwrap_or(tenure.first_seen.at);
+        let end = match &finding.incident {
+            Incident::ContactLoss { until, .. } => Some(*until),
+            Incident::FailedElections { until, .. } => *until,
+            Incident::SharedLoss(loss) => loss.successor.map(|(_, at)| at),
+            // The finding's own time is the end of a tenure, which the logs may not date.
+            Incident::LeaderChange => return self.successor_in(finding).map(start_of) == Some(start_of(tenure)),
+            _ => None,
+        };
+        finding.at == start_of(tenure) || end == Some(start_of(tenure))
     }
 
     /// The most useful check. A general one is left out if the diagnosis already says where to look.

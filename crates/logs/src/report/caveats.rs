@@ -2,6 +2,7 @@
 
 use super::diagnosis::is_about_end;
 use super::diagnosis_text::is_start_dated;
+use super::log_requests::LogRequest;
 use super::reporter::Reporter;
 use super::statement::Statement;
 use super::time_format::format_duration;
@@ -117,9 +118,9 @@ impl Reporter<'_> {
             })
     }
 
-    /// Names the members that have no log in an excerpt, except those in the diagnosis's `request` for more logs and
+    /// Names the members that have no log in an excerpt, except those that the diagnosis has `requested` and
     /// those whose file is listed as unused. Adds the other caveats that apply to an excerpt.
-    pub(super) fn describe_coverage(&self, request: &str) -> Option<Statement> {
+    pub(super) fn describe_coverage(&self, requested: &[MemberId]) -> Option<Statement> {
         if !self.is_excerpt {
             return None;
         }
@@ -132,14 +133,15 @@ impl Reporter<'_> {
             events.find(|event| event.member == id || event.kind.other_member() == Some(id)).map(|event| event.line)
         };
         let mut parts = Vec::new();
-        let is_mentioned = |name: &str| {
+        let is_mentioned = |id: MemberId| {
+            let name = self.name(id);
             let is_own_file = |path: &str| {
                 let file = path.rsplit(['/', '\\']).next().unwrap_or(path);
                 file.strip_prefix(name).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
             };
-            mentions(request, name) || log.unused_files.iter().any(|file| is_own_file(&file.name))
+            requested.contains(&id) || log.unused_files.iter().any(|file| is_own_file(&file.name))
         };
-        let unmentioned: Vec<MemberId> = absent.iter().copied().filter(|&id| !is_mentioned(self.name(id))).collect();
+        let unmentioned: Vec<MemberId> = absent.iter().copied().filter(|&id| !is_mentioned(id)).collect();
         if !unmentioned.is_empty() {
             let text = t!("report-absent-members", names = self.list(unmentioned.clone()), count = unmentioned.len());
             parts.push(Statement::new(text, unmentioned.into_iter().filter_map(first_mention)));
@@ -158,7 +160,7 @@ impl Reporter<'_> {
         let omissions = self.findings.is_empty().then(|| Statement::new(t!("report-excerpt"), []));
         let is_open = !self.diagnosis_depends_on_attribution() && !self.are_writers_named();
         let attribution = self.describe_attribution().filter(|_| is_open);
-        let request = self.request_for_undiagnosed().map(|text| Statement::new(text, []));
+        let request = self.request_for_undiagnosed().map(|request| Statement::new(request.text, []));
         Statement::join(omissions.into_iter().chain(attribution).chain(request)).filter(|_| self.is_excerpt)
     }
 
@@ -197,7 +199,7 @@ impl Reporter<'_> {
     }
 
     /// Says which lines to add if the excerpt has no diagnosis, because it shows too little of an election.
-    fn request_for_undiagnosed(&self) -> Option<String> {
+    fn request_for_undiagnosed(&self) -> Option<LogRequest> {
         let has_startup = || self.log.events.iter().any(|event| event.kind == LogEventKind::Started);
         match self.tenures.first() {
             _ if !self.findings.is_empty() => None,
@@ -218,9 +220,4 @@ impl Reporter<'_> {
         let times = [self.log.line_after(member, LogTime::MIN), self.log.line_before(member, LogTime::MAX)];
         times.into_iter().filter_map(move |at| self.log.line_at(member, at?))
     }
-}
-
-/// Whether `sentence` has `name` as whole words, so that `n10` is no mention of `n1`.
-fn mentions(sentence: &str, name: &str) -> bool {
-    sentence.replace(", ", " ").contains(&format!(" {name} "))
 }

@@ -1,9 +1,11 @@
 //! Puts the likely cause into words, with what to check and a matching simulation.
 
 use super::cause_labels::cause_label;
+use super::diagnosis_text::with_cause;
+use super::log_requests::LogRequest;
 use super::next_steps::describe_check;
 use super::reporter::Reporter;
-use super::statement::Statement;
+use super::statement::{Statement, capitalize_unnamed};
 use super::text::Report;
 use crate::analyze::{ClusterLog, SLACK, Tenure};
 use crate::diagnose::{Cause, Finding, Incident, checks_for, simulation_for};
@@ -23,6 +25,8 @@ pub struct Diagnosis<Line> {
     /// A stable id such as `slow_disk`, or `unknown` if the logs support no cause.
     pub cause: String,
     pub text: String,
+    /// The start of `text`, which names the incident and its likely cause.
+    pub lead: String,
     pub lines: Vec<Line>,
     pub checks: Vec<Check>,
     /// The URL fragment of a built-in simulation of this cause, such as `#/play/raft/transfer`.
@@ -31,6 +35,9 @@ pub struct Diagnosis<Line> {
     pub missing: Option<String>,
     /// Further causes that the logs support, most likely first.
     pub also: Vec<FurtherCause<Line>>,
+    /// The members that `missing` names.
+    #[serde(skip)]
+    pub(super) requested: Vec<MemberId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -64,11 +71,13 @@ impl<Line> Diagnosis<Line> {
         Diagnosis {
             cause: self.cause.clone(),
             text: self.text.clone(),
+            lead: self.lead.clone(),
             lines: convert_all(&self.lines),
             checks: self.checks.clone(),
             simulation: self.simulation.clone(),
             missing: self.missing.clone(),
             also: self.also.iter().map(convert_cause).collect(),
+            requested: self.requested.clone(),
         }
     }
 }
@@ -125,7 +134,7 @@ impl Report {
 impl Reporter<'_> {
     /// The most important finding in words, or `None` if the logs show no incident.
     pub(super) fn diagnosis(&self) -> Option<Diagnosis<LineRef>> {
-        let (main, others) = self.findings.split_first()?;
+        let main = self.findings.first()?;
         let cite = |text: String, finding: &Finding| {
             let takeover = self.successor_in(finding).map(|next| next.first_seen.line);
             let failover = self.early_failover(finding).into_iter().flat_map(|(start, request)| [Some(start), request]);
@@ -147,38 +156,31 @@ impl Reporter<'_> {
             Some((_, None)) => "failover_started",
             None => main.id(),
         };
-        let mut further: Vec<&Finding> = Vec::new();
-        let mut also: Vec<FurtherCause<LineRef>> = Vec::new();
-        let restarted = self.restart_after(main).map(|start| start.member);
-        let is_further = |finding: &&Finding| {
-            ![cause, main.id(), "unknown"].contains(&finding.id())
-                && !matches!(&finding.cause, Cause::Trigger(trigger) if trigger.is_restart() && Some(trigger.member) == restarted)
-                && !matches!(finding.incident, Incident::ContactLoss { .. })
-                && !matches!(&main.incident, Incident::SharedLoss(_) if finding.id() == "no_leader_contact")
+        let further = self.further_findings(cause);
+        let describe_further = |finding: &&Finding| {
+            let Statement { text, lines } = cite(self.describe_further_finding(finding, main), finding);
+            FurtherCause { cause: finding.id().into(), text, lines }
         };
-        for finding in others.iter().filter(is_further) {
-            if also.len() < MAX_FURTHER_CAUSES && also.iter().all(|other| other.cause != finding.id()) {
-                let Statement { text, lines } = cite(self.describe_further_finding(finding, main), finding);
-                also.push(FurtherCause { cause: finding.id().into(), text, lines });
-                further.push(finding);
-            }
-        }
+        let also = further.iter().map(describe_further).collect();
         let system = self.log.system;
         let checks = self.checks().into_iter();
         let checks =
             checks.map(|(advice, names, url)| Check { text: describe_check(advice, names), source: url.into() });
-        let mut statement = cite(self.describe_finding(main), main);
-        if let Some(lease) = self.lease_name() {
-            statement.text = t!("diagnosis-lease", lease, text = statement.text);
+        let mut sentences = self.describe_finding(main);
+        if let Some((lease, lead)) = self.lease_name().zip(sentences.first_mut()) {
+            *lead = t!("diagnosis-lease", lease, text = lead);
         }
+        let mut lead = sentences.first().cloned().unwrap_or_default();
+        let mut statement = cite(sentences.join(" "), main);
         let errors = self.quote_inconclusive_errors(main);
         let evidence = [&main.lines[..], errors.as_ref().map_or(&[][..], |errors| &errors.lines)].concat();
         statement.extend(errors.into_iter().chain(self.describe_local_error(&evidence)));
         let store_trouble = self.describe_store_trouble(main);
-        let missing = match self.local_error_writer(&evidence) {
-            Some(member) => Some(t!("diagnosis-missing-resources", who = self.name(member))),
+        let request = match self.local_error_writer(&evidence) {
+            Some(member) => Some(LogRequest::about(member, t!("diagnosis-missing-resources", who = self.name(member)))),
             None => self.describe_missing(main).filter(|_| store_trouble.is_empty()),
         };
+        let (missing, requested) = request.map(|request| (request.text, request.members)).unzip();
         statement.extend(store_trouble);
         statement.extend(self.describe_unanimous_loss(main));
         statement.extend(self.describe_rejected_votes(main));
@@ -186,9 +188,12 @@ impl Reporter<'_> {
         if let Some(loss) = self.contact_loss()
             && let Some([lost, restored]) = self.describe_contact_loss(loss)
         {
-            let text = match self.is_cut_off(main) || main.incident != Incident::Warning {
-                true => format!("{lost} {} {restored}", statement.text),
-                false => format!("{lost} {restored} {}", statement.text),
+            let text = if self.is_cut_off(main) || main.incident != Incident::Warning {
+                lead = format!("{lost} {lead}");
+                format!("{lost} {} {restored}", statement.text)
+            } else {
+                lead.clone_from(&lost);
+                format!("{lost} {restored} {}", statement.text)
             };
             statement = Statement::new(text, loss.lines.iter().copied().chain(statement.lines));
         }
@@ -203,12 +208,33 @@ impl Reporter<'_> {
         Some(Diagnosis {
             cause: cause.into(),
             text,
+            lead: capitalize_unnamed(lead),
             lines,
             checks: checks.collect(),
             simulation: simulation_for(system, main, self.is_cut_off(main)).map(Into::into),
             missing,
             also,
+            requested: requested.unwrap_or_default(),
         })
+    }
+
+    /// The findings that a diagnosis lists after its main `cause`, one for each other cause.
+    pub(super) fn further_findings(&self, cause: &str) -> Vec<&Finding> {
+        let Some((main, others)) = self.findings.split_first() else { return Vec::new() };
+        let restarted = self.restart_after(main).map(|start| start.member);
+        let is_further = |finding: &&Finding| {
+            ![cause, main.id(), "unknown"].contains(&finding.id())
+                && !matches!(&finding.cause, Cause::Trigger(trigger) if trigger.is_restart() && Some(trigger.member) == restarted)
+                && !matches!(finding.incident, Incident::ContactLoss { .. })
+                && !matches!(&main.incident, Incident::SharedLoss(_) if finding.id() == "no_leader_contact")
+        };
+        let mut further: Vec<&Finding> = Vec::new();
+        for finding in others.iter().filter(is_further) {
+            if further.len() < MAX_FURTHER_CAUSES && further.iter().all(|other| other.id() != finding.id()) {
+                further.push(finding);
+            }
+        }
+        further
     }
 
     /// The startup with which the leader came back, if `finding` says that it went down.
@@ -266,7 +292,7 @@ impl Reporter<'_> {
             t!("diagnosis-earlier-change", who = self.name(first.member), at = self.format_end_time(tenure, first.at));
         let text = match first.cause == Cause::Unknown || self.early_failover(first).is_some() {
             true => text,
-            false => format!("{text} {}", t!("diagnosis-likely-cause", cause = cause_label(first.id()))),
+            false => with_cause(&text, cause_label(first.id())),
         };
         Some(Statement::new(text, first.lines.first().copied()))
     }

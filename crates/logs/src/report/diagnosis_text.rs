@@ -18,9 +18,14 @@ use conclave_text::t;
 /// The diagnosis says when a longer stall began.
 const LONG_STALL: LogTime = 15 * SECOND;
 
+/// The sentence about an incident, followed by the one about its likely cause.
+pub(super) fn with_cause(incident: &str, cause: &str) -> String {
+    format!("{incident} {}", t!("diagnosis-likely-cause", cause))
+}
+
 impl Reporter<'_> {
-    /// Describes a finding: first its cause, then the incident and the evidence.
-    pub(super) fn describe_finding(&self, finding: &Finding) -> String {
+    /// Describes a finding: first the lead, which names the incident and its cause, and then the evidence.
+    pub(super) fn describe_finding(&self, finding: &Finding) -> Vec<String> {
         let (who, role) = (self.name(finding.member), self.vocab.leader);
         let at = self.format_incident_time(finding.at, false);
         let cause = match &finding.cause {
@@ -37,7 +42,7 @@ impl Reporter<'_> {
         let mut sentences = match &finding.incident {
             Incident::LeaderChange if let Some(text) = self.describe_early_failover(finding) => vec![text],
             Incident::LeaderChange if let Some(silence) = self.describe_silent_leader(finding) => {
-                return [silence, t!("diagnosis-likely-cause", cause), evidence].join(" ").trim_end().into();
+                return [with_cause(&silence, cause), evidence].into_iter().filter(|text| !text.is_empty()).collect();
             }
             Incident::LeaderChange
                 if let Some(witness) = ended.and_then(|tenure| self.sole_witness(tenure))
@@ -49,7 +54,7 @@ impl Reporter<'_> {
                     Cause::LostContact => {
                         vec![headline, t!("diagnosis-contact-lost-unconfirmed", witness, who)]
                     }
-                    _ => vec![headline, t!("diagnosis-likely-cause", cause), evidence],
+                    _ => vec![with_cause(&headline, cause), evidence],
                 }
             }
             Incident::LeaderChange if is_unknown && !dated && self.log.system.has_sentinels => {
@@ -83,18 +88,20 @@ impl Reporter<'_> {
             }
             Incident::LeaderChange => {
                 let at = ended.map_or(at, |tenure| self.format_end_time(tenure, finding.at));
-                vec![
-                    if dated { t!("diagnosis-leader-change", who, at) } else { t!("report-end-undated", who) },
-                    if is_unknown { t!("diagnosis-unknown").into() } else { t!("diagnosis-likely-cause", cause) },
-                    evidence,
-                ]
+                let headline =
+                    if dated { t!("diagnosis-leader-change", who, at) } else { t!("report-end-undated", who) };
+                if is_unknown {
+                    vec![headline, t!("diagnosis-unknown").into(), evidence]
+                } else {
+                    vec![with_cause(&headline, cause), evidence]
+                }
             }
             Incident::ContactLoss { .. } => {
                 let [lost, restored] = self.describe_contact_loss(finding).unwrap_or_default();
                 if finding.cause == Cause::LostContact {
                     vec![lost, restored]
                 } else {
-                    vec![lost, t!("diagnosis-likely-cause", cause), evidence, restored]
+                    vec![with_cause(&lost, cause), evidence, restored]
                 }
             }
             Incident::Election => vec![t!("diagnosis-election", cause, who, role, at), evidence],
@@ -106,20 +113,22 @@ impl Reporter<'_> {
                     Cause::LostContact => {
                         vec![headline, t!("diagnosis-contact-lost-unconfirmed", witness = who, who = self.name(leader))]
                     }
-                    _ => vec![headline, t!("diagnosis-likely-cause", cause), evidence],
+                    _ => vec![with_cause(&headline, cause), evidence],
                 }
             }
             Incident::SharedLoss(loss) => self.describe_shared_loss(loss, &at, cause),
             Incident::Circumstance if matches!(finding.cause, Cause::Trigger(_)) => {
                 vec![t!("diagnosis-candidate-cause", text = evidence)]
             }
-            Incident::Circumstance => vec![t!("diagnosis-circumstance", at = self.format_time(finding.at)), evidence],
+            Incident::Circumstance => {
+                vec![format!("{} {evidence}", t!("diagnosis-circumstance", at = self.format_time(finding.at)))]
+            }
             Incident::FailedJoin => {
-                vec![t!("diagnosis-failed-join", who, at), t!("diagnosis-likely-cause", cause), evidence]
+                vec![with_cause(&t!("diagnosis-failed-join", who, at), cause), evidence]
             }
             Incident::Stated(stated) if is_unknown => vec![self.describe_stated(stated)],
             Incident::Stated(stated) => {
-                vec![self.describe_stated(stated), t!("diagnosis-likely-cause", cause), evidence]
+                vec![with_cause(&self.describe_stated(stated), cause), evidence]
             }
             Incident::Warning if self.is_cut_off(finding) => vec![t!("diagnosis-cut-off", who), evidence],
             Incident::Warning => {
@@ -137,11 +146,12 @@ impl Reporter<'_> {
                 if self.log.system.has_sentinels
                     && matches!(finding.cause, Cause::IneligibleReplicas(_) | Cause::PromotionTimedOut) =>
             {
-                vec![t!("diagnosis-failover-aborted").into(), t!("diagnosis-likely-cause", cause), evidence]
+                vec![with_cause(t!("diagnosis-failover-aborted"), cause), evidence]
             }
             Incident::FailedElections { attempts, until } => {
                 let [headline, cause, doubt] = self.describe_election_failure(finding, attempts, *until, cause);
-                vec![headline, cause, self.describe_attempts(finding, attempts), evidence, doubt]
+                let lead = if cause.is_empty() { headline } else { format!("{headline} {cause}") };
+                vec![lead, self.describe_attempts(finding, attempts), evidence, doubt]
             }
         };
         // These causes name the successor already.
@@ -150,7 +160,8 @@ impl Reporter<'_> {
             let rejoining = self.rejoining(finding);
             sentences.extend(rejoining.map(|event| t!("diagnosis-rejoined", who, at = self.format_time(event.at))));
         }
-        sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect::<Vec<_>>().join(" ")
+        sentences.retain(|sentence| !sentence.is_empty());
+        sentences
     }
 
     /// The sentences on when a member lost contact with the leader and when it regained it, if `finding` is about that.
@@ -192,7 +203,7 @@ impl Reporter<'_> {
 
     /// Describes a finding that ranks below the `main` one.
     pub(super) fn describe_further_finding(&self, finding: &Finding, main: &Finding) -> String {
-        let text = self.describe_finding(finding);
+        let text = self.describe_finding(finding).join(" ");
         match finding.incident {
             Incident::LeaderChange => t!("diagnosis-further-change", text, is_earlier = finding.at < main.at),
             _ => text,

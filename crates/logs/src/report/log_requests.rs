@@ -8,6 +8,22 @@ use std::collections::BTreeSet;
 /// The size of the smallest usual cluster.
 const MIN_MEMBERS: usize = 3;
 
+/// A sentence that asks for more logs, and the members that it names.
+pub(super) struct LogRequest {
+    pub text: String,
+    pub members: Vec<MemberId>,
+}
+
+impl LogRequest {
+    pub fn about(member: MemberId, text: String) -> LogRequest {
+        LogRequest { text, members: vec![member] }
+    }
+
+    pub fn general(text: impl Into<String>) -> LogRequest {
+        LogRequest { text: text.into(), members: Vec::new() }
+    }
+}
+
 impl Reporter<'_> {
     /// The members without a log.
     pub(super) fn absent_members(&self) -> Vec<MemberId> {
@@ -22,36 +38,38 @@ impl Reporter<'_> {
     }
 
     /// `request`, unless the input has or may have the log of `member`.
-    pub(super) fn request_log(&self, member: MemberId, request: String) -> String {
+    pub(super) fn request_log(&self, member: MemberId, request: String) -> LogRequest {
         let who = self.name(member);
-        if self.log.has_log(member) {
+        let text = if self.log.has_log(member) {
             t!("diagnosis-missing-context", who)
         } else if self.log.may_have_log(member) {
             t!("diagnosis-missing-unmatched", names = who, count = 1)
         } else {
             request
-        }
+        };
+        LogRequest::about(member, text)
     }
 
     /// Asks for the logs of those `members` that have none.
-    pub(super) fn request_logs(&self, members: impl IntoIterator<Item = MemberId>) -> String {
+    pub(super) fn request_logs(&self, members: impl IntoIterator<Item = MemberId>) -> LogRequest {
         let absent: Vec<MemberId> = members.into_iter().filter(|&id| !self.log.has_log(id)).collect();
         let is_uncertain = absent.iter().any(|&id| self.log.may_have_log(id));
-        match (absent.len(), self.list(absent)) {
-            (0, _) => self.request_unnamed(t!("diagnosis-missing-others")),
+        let text = match (absent.len(), self.list(absent.clone())) {
+            (0, _) => return self.request_unnamed(t!("diagnosis-missing-others")),
             (count, names) if is_uncertain => t!("diagnosis-missing-unmatched", names, count),
             (count, names) => t!("diagnosis-missing-members", names, count),
-        }
+        };
+        LogRequest { text, members: absent }
     }
 
     /// `request`, which names no member, unless the input may have every member's log.
-    pub(super) fn request_unnamed(&self, request: &str) -> String {
+    pub(super) fn request_unnamed(&self, request: &str) -> LogRequest {
         let log = self.log;
         // Redis also has sentinels or replicas.
         let expected = if log.system.has_sentinels || log.system.is_sharded { 2 * MIN_MEMBERS } else { MIN_MEMBERS };
         let has_enough = log.members.iter().filter(|&&id| log.has_log(id)).count() >= expected;
         let has_all = has_enough && log.members.iter().all(|&id| log.has_log(id) || log.may_have_log(id));
-        if has_all { t!("diagnosis-missing-lines") } else { request }.into()
+        LogRequest::general(if has_all { t!("diagnosis-missing-lines") } else { request })
     }
 
     /// Whether the input includes logs of the service that holds the lease, lock or session.
@@ -63,9 +81,9 @@ impl Reporter<'_> {
     }
 
     /// `request`, unless the input has the logs of a usual set of sentinels.
-    pub(super) fn request_sentinel_logs(&self, request: &str) -> String {
+    pub(super) fn request_sentinel_logs(&self, request: &str) -> LogRequest {
         let sentinels = || self.log.members.iter().filter(|&&id| self.is_sentinel(id));
         let has_all = sentinels().filter(|&&id| self.log.has_log(id)).count() >= MIN_MEMBERS;
-        if has_all { t!("diagnosis-missing-lines").into() } else { self.request_unnamed(request) }
+        if has_all { LogRequest::general(t!("diagnosis-missing-lines")) } else { self.request_unnamed(request) }
     }
 }

@@ -1,6 +1,7 @@
 //! Quotes the election-related warnings that are closest to an incident whose cause the report can't name.
 
 use super::diagnosis::Diagnosis;
+use super::log_requests::LogRequest;
 use super::reporter::Reporter;
 use super::statement::Statement;
 use crate::analyze::{ClusterLog, SLACK, TRANSITION_WINDOW};
@@ -116,7 +117,7 @@ impl Reporter<'_> {
     }
 
     /// Asks for the missing logs of the members that the warnings in a report without a diagnosis are about.
-    pub(super) fn request_suspected_logs(&self) -> Option<String> {
+    pub(super) fn request_suspected_logs(&self) -> Option<LogRequest> {
         let warnings = self.nearby_warnings(None);
         let events = warnings.iter().flat_map(|warning| {
             self.events_around(warning.at, warning.at)

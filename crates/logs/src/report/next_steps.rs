@@ -1,5 +1,6 @@
 //! Says what to check after a diagnosis, and which log would settle an open question.
 
+use super::log_requests::LogRequest;
 use super::reporter::Reporter;
 use crate::diagnose::{Cause, Finding, Incident};
 use crate::parse::{Advice, Failure, MemberId, StallKind};
@@ -7,14 +8,20 @@ use conclave_text::{catalog, t};
 
 impl Reporter<'_> {
     /// Says which log would confirm the cause or reveal what lies behind it. `None` if the logs settle it.
-    pub(super) fn describe_missing(&self, finding: &Finding) -> Option<String> {
+    pub(super) fn describe_missing(&self, finding: &Finding) -> Option<LogRequest> {
         let log = self.log;
         let (who, store) = (self.name(finding.member), self.vocab.store);
         let absent: Vec<MemberId> = self.absent_members();
         let has_all_logs = absent.is_empty() && log.members.len() > 1;
-        let others =
-            || if has_all_logs { t!("diagnosis-missing-hosts").into() } else { self.request_logs(absent.clone()) };
+        let others = || {
+            if has_all_logs {
+                LogRequest::general(t!("diagnosis-missing-hosts"))
+            } else {
+                self.request_logs(absent.clone())
+            }
+        };
         let is_change = finding.incident == Incident::LeaderChange;
+        let about = |text| LogRequest::about(finding.member, text);
         Some(match &finding.cause {
             _ if let Some((_, request)) = self.early_failover(finding) => {
                 return request.is_none().then(|| self.request_sentinel_logs(t!("diagnosis-missing-sentinels")));
@@ -26,17 +33,17 @@ impl Reporter<'_> {
             _ if let Incident::ReportedLoss { leader } = finding.incident => {
                 self.request_log(leader, t!("diagnosis-missing-leader", who = self.name(leader)))
             }
-            Cause::Trigger(trigger) if trigger.is_restart() => t!("diagnosis-missing-exit", who),
+            Cause::Trigger(trigger) if trigger.is_restart() => about(t!("diagnosis-missing-exit", who)),
             Cause::Stated(stated) => return self.describe_missing_for(stated),
             Cause::Unknown if let Incident::Stated(stated) = &finding.incident => {
                 return self.describe_missing_for(stated);
             }
             Cause::LeaseRenewal(Some(Failure::Denied | Failure::Throttled))
             | Cause::StoreUnreachable(Failure::Denied | Failure::Throttled) => return None,
-            Cause::FellSilent(_) | Cause::MissedRenewal { .. } => t!("diagnosis-missing-host", who),
-            Cause::SessionTimeout(_) => t!("diagnosis-missing-session", who),
-            Cause::ManualFailover(None) => t!("diagnosis-missing-outcome", who),
-            Cause::IsolatedFollower { .. } => t!("diagnosis-missing-host-or-network", who),
+            Cause::FellSilent(_) | Cause::MissedRenewal { .. } => about(t!("diagnosis-missing-host", who)),
+            Cause::SessionTimeout(_) => about(t!("diagnosis-missing-session", who)),
+            Cause::ManualFailover(None) => about(t!("diagnosis-missing-outcome", who)),
+            Cause::IsolatedFollower { .. } => about(t!("diagnosis-missing-host-or-network", who)),
             Cause::LockVacant(_) if is_change => self.request_log(finding.member, t!("diagnosis-missing-holder", who)),
             Cause::LockVacant(_) => self.request_unnamed(t!("diagnosis-missing-previous-holder")),
             _ if finding.incident == Incident::Warning && self.contact_loss().is_some() => others(),
@@ -65,34 +72,37 @@ impl Reporter<'_> {
             {
                 self.request_log(finding.member, t!("diagnosis-missing-leader", who))
             }
-            Cause::Unknown if is_change && self.is_excerpt => t!("diagnosis-missing-context", who),
-            Cause::LeaderDown if self.may_have_hung(finding) => t!("diagnosis-missing-host-or-network", who),
-            Cause::LeaderDown => t!("diagnosis-missing-exit", who),
+            Cause::Unknown if is_change && self.is_excerpt => about(t!("diagnosis-missing-context", who)),
+            Cause::LeaderDown if self.may_have_hung(finding) => about(t!("diagnosis-missing-host-or-network", who)),
+            Cause::LeaderDown => about(t!("diagnosis-missing-exit", who)),
             Cause::Unresponsive | Cause::LostContact | Cause::StillRunning { .. } | Cause::MasterDown { .. } => {
-                t!("diagnosis-missing-host-or-network", who)
+                about(t!("diagnosis-missing-host-or-network", who))
             }
             Cause::Stall(stall) if matches!(stall.kind, StallKind::LateHeartbeat | StallKind::SlowProcessing) => {
-                t!("diagnosis-missing-host", who = self.name(stall.member))
+                LogRequest::about(stall.member, t!("diagnosis-missing-host", who = self.name(stall.member)))
             }
             Cause::HigherTerm { peer, .. } if !log.has_log(*peer) => {
                 self.request_log(*peer, t!("diagnosis-missing-rival", peer = self.name(*peer)))
             }
             Cause::LeaseRenewal(_) | Cause::StoreUnreachable(_) | Cause::SessionExpired if self.has_store_logs() => {
-                t!("diagnosis-missing-host-or-network", who)
+                about(t!("diagnosis-missing-host-or-network", who))
             }
             Cause::LeaseRenewal(Some(Failure::Etcd)) | Cause::StoreUnreachable(Failure::Etcd) => {
-                t!("diagnosis-missing-etcd").into()
+                LogRequest::general(t!("diagnosis-missing-etcd"))
             }
-            Cause::LeaseRenewal(_) | Cause::StoreUnreachable(_) => t!("diagnosis-missing-store", store),
-            Cause::SessionExpired => t!("diagnosis-missing-session", who),
+            Cause::LeaseRenewal(_) | Cause::StoreUnreachable(_) => {
+                LogRequest::general(t!("diagnosis-missing-store", store))
+            }
+            Cause::SessionExpired => about(t!("diagnosis-missing-session", who)),
             Cause::Connections { .. } if finding.id() == "dns" && !has_all_logs => {
-                format!("{} {}", t!("diagnosis-missing-pods"), others())
+                let request = others();
+                LogRequest { text: format!("{} {}", t!("diagnosis-missing-pods"), request.text), ..request }
             }
             Cause::Connections { .. } if !has_all_logs && !["tls", "cluster_mismatch"].contains(&finding.id()) => {
                 others()
             }
             Cause::LostQuorum { down } if down.is_empty() && has_all_logs && self.rules_out_pause(finding) => {
-                t!("diagnosis-missing-network", who)
+                about(t!("diagnosis-missing-network", who))
             }
             Cause::LostQuorum { down } if down.is_empty() => others(),
             Cause::Unknown | Cause::VotesUnanswered { .. } | Cause::SawHigherTerm | Cause::FollowerTimedOut { .. } => {

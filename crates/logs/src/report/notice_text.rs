@@ -1,6 +1,7 @@
 //! The sentences for the conditions that members state outright.
 
 use super::cause_labels::describe_ineligibility;
+use super::log_requests::LogRequest;
 use super::reporter::Reporter;
 use super::time_format::format_duration;
 use crate::analyze::{SLACK, TRANSITION_WINDOW};
@@ -239,36 +240,39 @@ impl Reporter<'_> {
     }
 
     /// Says which log would explain a condition that a member stated. `None` if the statement settles it.
-    pub(super) fn describe_missing_for(&self, stated: &Stated) -> Option<String> {
+    pub(super) fn describe_missing_for(&self, stated: &Stated) -> Option<LogRequest> {
         let who = self.name(stated.member);
+        let about = |text| LogRequest::about(stated.member, text);
         Some(match stated.notice {
             Notice::Busy(operation) => {
-                t!("diagnosis-missing-operation", who, is_stopping = operation != Operation::Other)
+                about(t!("diagnosis-missing-operation", who, is_stopping = operation != Operation::Other))
             }
             Notice::StoreFailed(Failure::Throttled) | Notice::UnattributedStoreFailure(Failure::Throttled) => {
                 return None;
             }
-            Notice::Behind | Notice::SlowRequest => t!("diagnosis-missing-host", who),
-            Notice::RenewalFailed | Notice::StoreFailed(_) => t!("diagnosis-missing-store", store = self.vocab.store),
-            Notice::LockLost | Notice::RenewalCanceled => t!("diagnosis-missing-context", who),
-            Notice::DatabaseFailed | Notice::DatabaseRestarted => t!("diagnosis-missing-database", who),
+            Notice::Behind | Notice::SlowRequest => about(t!("diagnosis-missing-host", who)),
+            Notice::RenewalFailed | Notice::StoreFailed(_) => {
+                LogRequest::general(t!("diagnosis-missing-store", store = self.vocab.store))
+            }
+            Notice::LockLost | Notice::RenewalCanceled => about(t!("diagnosis-missing-context", who)),
+            Notice::DatabaseFailed | Notice::DatabaseRestarted => about(t!("diagnosis-missing-database", who)),
             Notice::NotVoter | Notice::Removed | Notice::BindFailed => return None,
             Notice::PromotionBarred(_) if stated.peers.is_empty() => return None,
             Notice::Diverged | Notice::PromotedDiverged => return None,
-            Notice::Demoted | Notice::LockReleased => t!("diagnosis-missing-context", who),
+            Notice::Demoted | Notice::LockReleased => about(t!("diagnosis-missing-context", who)),
             Notice::DataUnreadable | Notice::StepDownRequested => return None,
             Notice::Failsafe | Notice::UnattributedStoreFailure(_) => {
-                t!("diagnosis-missing-store", store = self.vocab.store)
+                LogRequest::general(t!("diagnosis-missing-store", store = self.vocab.store))
             }
             Notice::LogLost | Notice::Leaving | Notice::SetupFailed => return None,
             Notice::DataMissing { .. } | Notice::ForeignData | Notice::AlreadyBootstrapped => return None,
             Notice::Unlisted | Notice::Uninitialized | Notice::StorageFailed => return None,
-            Notice::Sealed | Notice::SwitchoverRefused => t!("diagnosis-missing-context", who),
-            Notice::FailoverStarted { .. } => t!("diagnosis-missing-outcome", who),
+            Notice::Sealed | Notice::SwitchoverRefused => about(t!("diagnosis-missing-context", who)),
+            Notice::FailoverStarted { .. } => about(t!("diagnosis-missing-outcome", who)),
             _ if self.log.members.len() > 2
                 && self.log.members.iter().chain(&stated.peers).all(|&id| self.log.has_log(id)) =>
             {
-                t!("diagnosis-missing-hosts").into()
+                LogRequest::general(t!("diagnosis-missing-hosts"))
             }
             _ => self.request_logs(stated.peers.clone()),
         })

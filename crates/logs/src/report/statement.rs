@@ -53,7 +53,7 @@ impl Statement {
 }
 
 /// Capitalizes the label of an unnamed member wherever it starts a sentence.
-fn capitalize_unnamed(text: String) -> String {
+pub(super) fn capitalize_unnamed(text: String) -> String {
     let label = t!("report-member-unnamed");
     let Some(first) = label.chars().next().filter(|_| text.contains(label)) else { return text };
     let capitalized = label.replacen(first, &first.to_uppercase().to_string(), 1);

@@ -132,7 +132,7 @@ pub fn build_report(log: &ClusterLog, tenures: &[Tenure]) -> Report {
     lines.extend(diagnosis.iter().map(|diagnosis| Statement::new(&diagnosis.text, diagnosis.lines.clone())));
     lines.extend(timeline.into_iter().chain(notes));
     let request = diagnosis.as_ref().and_then(|diagnosis| diagnosis.missing.as_deref());
-    lines.extend(reporter.describe_coverage(request.unwrap_or_default()));
+    lines.extend(reporter.describe_coverage(diagnosis.as_ref().map_or(&[], |diagnosis| &diagnosis.requested)));
     // The limits matter only if a leader disappeared without logging why, and the diagnosis doesn't say where to look.
     let has_disappeared = |(index, tenure)| match end_cause(log, &reporter.outages, tenure, reporter.successor(index)) {
         Some(EndCause::Stopped { stop_kind, .. }) => stop_kind != StopKind::Requested,

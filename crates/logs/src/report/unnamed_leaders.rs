@@ -1,5 +1,6 @@
 //! Describes ZooKeeper servers that lost or found a leader, in logs that name none.
 
+use super::diagnosis_text::with_cause;
 use super::reporter::Reporter;
 use super::statement::Statement;
 use super::time_format::format_duration;
@@ -25,10 +26,7 @@ impl Reporter<'_> {
                 t!("diagnosis-probable-successor", to, at)
             }
         });
-        [headline, t!("diagnosis-likely-cause", cause), t!("diagnosis-unresponsive").into()]
-            .into_iter()
-            .chain(successor)
-            .collect()
+        [with_cause(&headline, cause), t!("diagnosis-unresponsive").into()].into_iter().chain(successor).collect()
     }
 
     /// For each server, describes its last search that ended with a leader.

@@ -109,14 +109,22 @@ fn a_member_without_a_log_is_unreachable_rather_than_down() {
 
 #[test]
 fn the_lead_of_a_diagnosis_ends_with_its_cause() {
-    for (lead, details) in [
-        ("n1 lost leadership at 10:00:00.600. Likely cause: a slow disk.", " A disk sync took 2.4 s."),
-        ("n1 lost leadership at 10:00:00.600. Likely cause: a slow disk.", ""),
-        ("10.0.0.11:6379 was replaced as master.", " Conclave found no cause."),
-        ("n1 verlor am 12. März die Leader-Rolle.", " n2 übernahm."),
-    ] {
-        let diagnosis = ObservedDiagnosis { text: format!("{lead}{details}"), ..ObservedDiagnosis::default() };
-        assert_eq!(diagnosis.split_lead(), (lead, details));
+    for (directory, ..) in RECORDED_CASES {
+        let Some(diagnosis) = annotated_run(&load_fixture(directory)).diagnosis else { continue };
+        let (lead, details) = diagnosis.split_lead();
+        assert_eq!(format!("{lead}{details}"), diagnosis.text);
+        assert!(lead.ends_with('.'), "{directory}: {lead}");
+        if diagnosis.text.contains("Likely cause: ") {
+            assert!(lead.rsplit(". ").next().unwrap().starts_with("Likely cause: "), "{directory}: {lead}");
+        }
+    }
+}
+
+#[test]
+fn a_diagnosis_without_a_matching_lead_keeps_its_whole_text() {
+    for lead in ["", "n2 crashed."] {
+        let diagnosis = ObservedDiagnosis { text: "n1 crashed.".into(), lead: lead.into(), ..Default::default() };
+        assert_eq!(diagnosis.split_lead(), ("", "n1 crashed."));
     }
 }
 

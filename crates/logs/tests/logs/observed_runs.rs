@@ -45,7 +45,7 @@ fn a_leaderless_moment_names_its_diagnosis_and_the_next_leader() {
     let (at, events) = (600_000, run.events_until(600_000));
     let details = run.headline(&run.member_states(events), at).details;
     assert!(details.ends_with("stepped down. b2b2b2b2b2b2b2b2 becomes leader at 10:00:03.020."), "{details}");
-    let last_step = |events| run.explain(Question::Headline, events).steps.pop().expect("a step").text;
+    let last_step = |events| run.explain(Question::Headline, events).steps.pop().expect("a step").text();
     assert!(last_step(events).contains("Likely cause: a slow disk."), "{}", last_step(events));
     assert_eq!(last_step(1), "The logs don't show what caused this event.");
 }
@@ -238,12 +238,12 @@ fn explanations_go_back_as_far_as_the_logs_allow() {
     let last = run.events.len();
     let explanation = run.explain(Question::Headline, last);
     assert_eq!(explanation.question, "Why? n3 is leader in term 8");
-    let steps: Vec<&str> = explanation.steps.iter().map(|step| step.text.as_str()).collect();
-    assert_eq!(steps.first(), Some(&"n3 becomes leader in term 8"));
-    assert_eq!(steps.last(), Some(&"The logs don't show what caused this event."));
+    let steps: Vec<String> = explanation.steps.iter().map(|step| step.text()).collect();
+    assert_eq!(steps.first().unwrap(), "n3 becomes leader in term 8");
+    assert_eq!(steps.last().unwrap(), "The logs don't show what caused this event.");
     let holds = run.explain(Question::Invariant(0), last);
     assert_eq!(holds.question, "Does “Election Safety (at most one leader per term)” hold?");
-    assert!(holds.steps[0].text.contains("held"), "{holds:?}");
+    assert!(holds.steps[0].text().contains("held"), "{holds:?}");
     // Before the first event there is no leader and no known cause.
     let first = run.explain(Question::Headline, 0);
     assert_eq!(first.steps.len(), 1, "{first:?}");

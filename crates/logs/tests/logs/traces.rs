@@ -121,8 +121,11 @@ fn two_leaders_in_one_term_violate_election_safety() {
     let run = ObservedRun::parse(&render_trace(&log)).expect("a run");
     let explanation = run.explain(Question::Invariant(0), 0);
     assert_eq!(explanation.question, "Why was “Election Safety (at most one leader per term)” violated?");
-    let steps: Vec<_> = explanation.steps.iter().map(|step| (step.at, step.text.as_str())).collect();
-    assert_eq!(steps, [(Some(30), "m2 becomes leader in term 3"), (Some(0), "m1 becomes leader in term 3")]);
+    let steps: Vec<_> = explanation.steps.iter().map(|step| (step.at, step.text())).collect();
+    assert_eq!(
+        steps,
+        [(Some(30), "m2 becomes leader in term 3".into()), (Some(0), "m1 becomes leader in term 3".into())]
+    );
 }
 
 #[test]

@@ -6,7 +6,9 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::search::{Goal, reported_violation};
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{DEFAULT_CAPACITY, Event, EventKind, MILLISECOND, Micros, Note, ProcessId, Simulation};
+use conclave_engine::sim::{
+    DEFAULT_CAPACITY, Event, EventKind, MILLISECOND, Micros, Note, ProcessId, Response, Simulation,
+};
 use conclave_formats::DEFAULT_RUN_DURATION;
 use conclave_formats::counterexample::{Consequence, Counterexample, Harm, HarmView, RuleStep};
 use conclave_formats::document::format_scenario_json_until;
@@ -174,7 +176,7 @@ fn list_steps(
         let line = describe_event(words, sim, event);
         if let Some(candidate) = votes.forgotten_in(sim, event) {
             let text = with_names(sim, t!("counterexample-vote-forgotten", node = event.process, candidate));
-            lines.push(EventLine { text, ..line });
+            lines.push((EventLine { text, ..line }, event.kind));
             return true;
         }
         let is_relevant = match event.kind {
@@ -187,11 +189,17 @@ fn list_steps(
             _ => !line.routine && matches!(line.topic, Topic::Actions | Topic::Leadership | Topic::Clients),
         };
         if is_relevant || is_rule_step(&line) {
-            lines.push(line);
+            lines.push((line, event.kind));
         }
         true
     })?;
-    let can_merge = |a: &EventLine, b: &EventLine| are_similar(a, b) && !is_rule_step(a) && !is_rule_step(b);
+    let can_merge = |(a, a_kind): &(EventLine, EventKind), (b, b_kind): &(EventLine, EventKind)| {
+        a.at == b.at
+            && a.topic == Topic::Clients
+            && are_similar(*a_kind, *b_kind)
+            && !is_rule_step(a)
+            && !is_rule_step(b)
+    };
     Ok(lines.chunk_by(can_merge).map(merge_similar).collect())
 }
 
@@ -224,16 +232,20 @@ fn is_binding_vote(sim: &dyn Simulation, event: &Event) -> bool {
     })
 }
 
-/// Whether two client events can share a report line: they are simultaneous and differ only in their numbers.
-fn are_similar(previous: &EventLine, next: &EventLine) -> bool {
-    let without_digits = |line: &EventLine| line.text.replace(|c: char| c.is_ascii_digit(), "");
-    previous.topic == Topic::Clients
-        && (previous.at, previous.topic) == (next.at, next.topic)
-        && without_digits(previous) == without_digits(next)
+/// Whether two client events have the same outcome, so that they can share a report line.
+fn are_similar(previous: EventKind, next: EventKind) -> bool {
+    match (previous, next) {
+        (EventKind::Note(a), EventKind::Note(b)) => a.id() == b.id(),
+        (EventKind::WriteLost { is_leader: a, .. }, EventKind::WriteLost { is_leader: b, .. }) => a == b,
+        (EventKind::ClientResponse { response: a, .. }, EventKind::ClientResponse { response: b, .. }) => {
+            a == b || matches!((a, b), (Response::Written { .. }, Response::Written { .. }))
+        }
+        _ => false,
+    }
 }
 
-fn merge_similar(similar: &[EventLine]) -> EventLine {
-    let first = similar[0].clone();
+fn merge_similar(similar: &[(EventLine, EventKind)]) -> EventLine {
+    let first = similar[0].0.clone();
     match similar.len() {
         1 => first,
         count => EventLine { text: t!("search-similar-events", event = first.text, count = count - 1), ..first },

@@ -200,7 +200,12 @@ pub fn wrap_text(text: &str, max_chars: usize, max_lines: usize) -> Vec<String> 
 /// time left on the node's timer, which is mentioned if given.
 pub fn describe_node(node: &NodeModel, remaining: Option<Micros>, layers: Layers) -> String {
     let Some(process) = node.process else { return String::new() };
-    let mut parts = vec![process.to_string()];
+    [vec![process.to_string()], describe_node_state(node, remaining, layers)].concat().join(", ")
+}
+
+/// The phrases that follow the node's name in `describe_node`.
+pub fn describe_node_state(node: &NodeModel, remaining: Option<Micros>, layers: Layers) -> Vec<String> {
+    let mut parts = Vec::new();
     match node.status {
         Status::Down if node.wiped => parts.push(t!("stage-spoken-crashed-wiped").to_owned()),
         Status::Down => parts.push(t!("stage-node-crashed").to_owned()),
@@ -221,7 +226,7 @@ pub fn describe_node(node: &NodeModel, remaining: Option<Micros>, layers: Layers
     if let Some(slip) =
         node.slip.filter(|slip| slip.binding).or(node.proposed_leader).filter(|_| layers.shows(StageLayer::Votes))
     {
-        parts.push(if slip.candidate == process {
+        parts.push(if Some(slip.candidate) == node.process {
             t!("stage-spoken-voted-for-itself").to_owned()
         } else {
             t!("stage-spoken-voted-for", node = slip.candidate)
@@ -244,7 +249,7 @@ pub fn describe_node(node: &NodeModel, remaining: Option<Micros>, layers: Layers
     if let (Some(remaining), true) = (remaining, node.status != Status::Down) {
         parts.push(t!("stage-spoken-timeout", milliseconds = remaining / 1_000));
     }
-    parts.join(", ")
+    parts
 }
 
 /// Says why a message to the process named `to` was lost.

@@ -16,7 +16,9 @@ mod work_icons;
 
 pub(crate) use geometry::atan2_degrees;
 pub use geometry::{Point, Rect, fmt_num, seal_path, to_rem};
-pub use labels::{describe_node, escape_xml, name_from, node_subtitle, stage_message, term_class, truncate_start};
+pub use labels::{
+    describe_node, describe_node_state, escape_xml, name_from, node_subtitle, stage_message, term_class, truncate_start,
+};
 pub(crate) use labels::{
     format_ms, format_term, format_value, kind_id, label_with_value, loss_label, render_text, replica_labels,
     role_label, stage_label, text_columns, wrap_text,

@@ -11,7 +11,7 @@ use super::{Context, Picture, backdrop};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect};
 use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, Region, links_between};
-use conclave_text::{format_duration, t};
+use conclave_text::{duration_parts, format_duration, t};
 
 /// How far a latency is from its straight link, which leaves room for the messages.
 const LABEL_OFFSET_PX: f64 = 21.0;
@@ -68,31 +68,35 @@ pub(super) fn region_marks(context: Context) -> Vec<Mark> {
 
 /// A region's name and status, on two lines if they don't fit on one.
 fn title(context: Context, group: usize, region: &str) -> Vec<Mark> {
-    let titles = titles(context, region, &context.layout.arrangement.groups[group]);
-    let (area, font) = (context.layout.areas[group], Font::bold(MIN_FONT_PX));
-    let status = titles[0].strip_prefix(region).unwrap_or_default().trim();
-    if status.is_empty() || font.width(&titles[0]) <= area.w - 12.0 {
-        return vec![backdrop::title(context, group, &titles)];
-    }
-    let line = |choices: &[&str], y: f64| {
-        let at = Point::new(area.center().x, area.y + y);
-        Mark::Text(font.label(font.pick_or_shorten(choices, area.w - 4.0), at, Anchor::Middle, "st-soft"))
+    let Some((sentence, status)) = describe_failure(context, region, &context.layout.arrangement.groups[group]) else {
+        return vec![backdrop::title(context, group, &[region.to_owned()])];
     };
-    let without_verb = status.split_once(' ').map_or(status, |(_, rest)| rest);
-    vec![line(&[region], 11.0), line(&[status, without_verb], 24.0)]
+    let area = context.layout.areas[group];
+    let font = Font::bold(MIN_FONT_PX);
+    if font.width(&sentence) <= area.w - 12.0 {
+        return vec![backdrop::title(context, group, &[sentence, region.to_owned()])];
+    }
+    let line = |versions: &[&str], y: f64| {
+        let at = Point::new(area.center().x, area.y + y);
+        Mark::Text(font.label(font.pick_or_shorten(versions, area.w - 4.0), at, Anchor::Middle, "st-soft"))
+    };
+    vec![line(&[region], 11.0), line(&status, 24.0)]
 }
 
-/// Versions of a region's title, longest first.
-fn titles(context: Context, region: &str, own: &[ProcessId]) -> Vec<String> {
-    let (state, groups) = (context.state, &context.layout.arrangement.groups);
-    let status = match own.iter().all(|&node| state.is_down(node)) {
-        true => Some(t!("stage-region-down", region)),
-        false => {
-            let is_cut_off = groups.iter().all(|other| other == own || state.is_trunk_cut(own, other));
-            is_cut_off.then(|| t!("stage-region-cut-off", region))
-        }
-    };
-    status.into_iter().chain([region.to_owned()]).collect()
+/// A sentence such as "east is down", and versions of the status alone, longest first. `None` if the region works.
+fn describe_failure(context: Context, region: &str, own: &[ProcessId]) -> Option<(String, [&'static str; 2])> {
+    let state = context.state;
+    if own.iter().all(|&node| state.is_down(node)) {
+        return Some((
+            t!("stage-region-down", region),
+            [t!("stage-region-down-below-name"), t!("stage-region-down-short")],
+        ));
+    }
+    let is_cut_off =
+        context.layout.arrangement.groups.iter().all(|other| other == own || state.is_trunk_cut(own, other));
+    is_cut_off.then(|| {
+        (t!("stage-region-cut-off", region), [t!("stage-region-cut-off-below-name"), t!("stage-region-cut-off-short")])
+    })
 }
 
 /// The link between two regions, with its latency or a break.
@@ -137,11 +141,13 @@ fn latency_labels(route: Route, latency: (Micros, Micros)) -> Vec<Mark> {
 
 /// Versions of a latency, longest first: `30–40 ms`, then `~35 ms`.
 fn latency_texts((low, high): (Micros, Micros)) -> Vec<String> {
-    let (low_text, high_text) = (format_duration(low), format_duration(high));
-    if low_text == high_text {
+    let high_text = format_duration(high);
+    if format_duration(low) == high_text {
         return vec![high_text];
     }
-    let low_text = low_text.strip_suffix(" ms").filter(|_| high_text.ends_with(" ms")).unwrap_or(&low_text);
+    let (low_number, low_unit) = duration_parts(low);
+    let has_same_unit = low_unit == duration_parts(high).1;
+    let low_text = if has_same_unit { low_number } else { format_duration(low) };
     let mean = (low + high) / 2;
     let rounded = if mean < MILLISECOND { mean } else { (mean + MILLISECOND / 2) / MILLISECOND * MILLISECOND };
     vec![format!("{low_text}–{high_text}"), format!("~{}", format_duration(rounded))]

@@ -9,8 +9,8 @@ use super::timing::{Delay, format_timeout, shows_timeouts};
 use super::{LinkView, Picture};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect};
-use conclave_engine::sim::ProcessId;
-use conclave_text::{format_exact_range, t};
+use conclave_engine::sim::{ProcessId, SECOND};
+use conclave_text::{format_bare_range, format_exact_range, t};
 
 /// More labels than this would bury the links.
 const MAX_LABELS: usize = 12;
@@ -114,9 +114,9 @@ fn place_all(
     mut taken: Vec<Rect>,
 ) -> Vec<PlacedDelay> {
     let place = |&delay: &LinkDelay| {
-        let text = format_exact_range(delay.delay);
-        let text = text.strip_suffix(" ms").filter(|_| !has_unit).unwrap_or(&text);
-        let placed = place_label(picture, delay, font, text, &taken)?;
+        let needs_unit = has_unit || delay.delay.1 >= 10 * SECOND;
+        let text = if needs_unit { format_exact_range(delay.delay) } else { format_bare_range(delay.delay) };
+        let placed = place_label(picture, delay, font, &text, &taken)?;
         taken.push(placed.bounds);
         Some(placed)
     };

@@ -132,6 +132,12 @@ fn needs_fencing(readings: Readings<'_>) -> Option<bool> {
     Some(paused(FencingMode::Off)?.0 > 0 && paused(FencingMode::On)?.1 == 0)
 }
 
+/// Whether the results of the experiment `safety` support its claim.
+pub fn confirms_safety_claim(readings: Readings<'_>) -> bool {
+    let is_fair = |case: &Case| suits_every_algorithm(case) && has_time_for_damage(case);
+    readings.experiment.cases.iter().all(is_fair) && safest_algorithm(readings).is_some()
+}
+
 fn safest_algorithm(readings: Readings<'_>) -> Option<Verdict> {
     let is_true = needs_an_elector(readings.of_metric(Metric::HadTwoLeaders)?)?
         && needs_an_elector(readings.of_metric(Metric::RejectedWrites)?)?

@@ -17,15 +17,22 @@ use conclave_engine::sim::{
 pub struct Step {
     pub event: Option<EventId>,
     pub at: Option<Micros>,
-    pub text: String,
+    /// What happened, followed by any reason and remark.
+    pub statements: Vec<String>,
     pub rule: Option<RuleText>,
+}
+
+impl Step {
+    pub fn text(&self) -> String {
+        self.statements.join(" ")
+    }
 }
 
 /// The answer to a question.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Explanation {
     pub question: String,
-    /// The short answer: at most three sentences, in time order.
+    /// The short answer: at most three statements, in time order.
     pub summary: Vec<String>,
     /// The immediate cause first, then earlier causes.
     pub steps: Vec<Step>,
@@ -60,13 +67,13 @@ impl<'a> Explainer<'a> {
 
     /// Adds a sentence about the current state of the run to the "Why?" explanation.
     pub fn add_note(&mut self, text: impl Into<String>) {
-        self.steps.push(Step { event: None, at: None, text: text.into(), rule: None });
+        self.steps.push(Step { event: None, at: None, statements: vec![text.into()], rule: None });
     }
 
     /// Adds a sentence about the current state and cites the protocol's rule on `topic`.
     pub fn add_note_citing(&mut self, topic: RuleTopic, text: impl Into<String>) {
         let rule = self.cite(self.rule_for(topic));
-        self.steps.push(Step { event: None, at: None, text: text.into(), rule });
+        self.steps.push(Step { event: None, at: None, statements: vec![text.into()], rule });
     }
 
     /// Adds the event `id` to the explanation as a step, with the reason and protocol rule recorded for it. Does
@@ -97,12 +104,12 @@ impl<'a> Explainer<'a> {
             return;
         }
         let Some(event) = self.event(id) else { return self.note_truncated_history() };
-        let mut text = describe_event(self.words, self.sim, event).text;
+        let mut statements = vec![describe_event(self.words, self.sim, event).text];
         if let Some(reason) = event.reason {
-            text += &format!(" {}.", sentence_case(&self.words.name("reason", reason.0)));
+            statements.push(format!("{}.", sentence_case(&self.words.name("reason", reason.0))));
         }
         if !remark.is_empty() {
-            text += &format!(" {remark}");
+            statements.push(remark);
         }
         let deciding_rule = rule
             .or_else(|| self.step_down_rule(event))
@@ -112,7 +119,7 @@ impl<'a> Explainer<'a> {
         // Without fencing the store accepts every write, so no fencing rule applies.
         let fenced = self.sim.store().config.fencing != FencingMode::Off;
         let rule = self.cite(deciding_rule.filter(|rule| rule.prefix != 'F' || fenced));
-        self.steps.push(Step { event: Some(id), at: Some(event.at), text, rule });
+        self.steps.push(Step { event: Some(id), at: Some(event.at), statements, rule });
     }
 
     /// The rule to cite if `event` is a leader stepping down for a higher term. The event records a different rule,

@@ -21,7 +21,7 @@ pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover)
         // An event belongs to the first row that it explains.
         steps.retain(|step| {
             !sections.iter().any(|earlier: &Section| {
-                earlier.steps.iter().any(|other| other.text == step.text && other.event == step.event)
+                earlier.steps.iter().any(|other| other.statements == step.statements && other.event == step.event)
             })
         });
         steps.sort_by_key(|step| step.event);

@@ -75,7 +75,9 @@ pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Expla
         section.text = names.apply(std::mem::take(&mut section.text));
     }
     for step in sections.iter_mut().flat_map(|section| &mut section.steps).chain(&mut explainer.steps) {
-        step.text = names.apply(std::mem::take(&mut step.text));
+        for text in &mut step.statements {
+            *text = names.apply(std::mem::take(text));
+        }
     }
     Explanation {
         question,

@@ -3,7 +3,7 @@
 use super::explainer::{Explainer, is_timer, message_of};
 use super::explainer::{Explanation, Step};
 
-pub(super) const MAX_SENTENCES: usize = 3;
+pub(super) const MAX_STATEMENTS: usize = 3;
 
 impl Explanation {
     /// An explanation that takes its summary from `steps`, which start with the immediate cause.
@@ -13,16 +13,11 @@ impl Explanation {
 
     /// The events in time order, and then the notes that add something to the summary.
     pub fn details(&self) -> Vec<Step> {
-        let summary = self.summary.join(" ");
         let mut steps = self.steps.clone();
-        steps.retain(|step| step.event.is_some() || !summary.contains(&step.text));
+        steps.retain(|step| step.event.is_some() || !step.statements.iter().all(|text| self.summary.contains(text)));
         steps.sort_by_key(|step| (step.event.is_none(), step.event));
         steps
     }
-}
-
-pub(super) fn sentences(text: &str) -> impl Iterator<Item = String> {
-    text.split_inclusive(". ").map(|sentence| sentence.trim().to_owned())
 }
 
 /// The earliest cause, the latest cause and the outcome. Notes on the current state fill any room that is left.
@@ -36,11 +31,11 @@ pub(super) fn summarize_steps(steps: &[Step]) -> Vec<String> {
     if causes.len() > 2 {
         causes.drain(1..causes.len() - 1);
     }
-    // The outcome's second sentence gives its reason.
-    causes.truncate(MAX_SENTENCES - sentences(&outcome.text).take(2).count());
-    let notes = rest.iter().filter(|step| step.event.is_none()).flat_map(|step| sentences(&step.text));
-    let causes = causes.iter().filter_map(|step| sentences(&step.text).next());
-    causes.chain(sentences(&outcome.text)).chain(notes).take(MAX_SENTENCES).collect()
+    // The outcome's second statement gives its reason.
+    causes.truncate(MAX_STATEMENTS - outcome.statements.len().min(2));
+    let notes = rest.iter().filter(|step| step.event.is_none()).flat_map(|step| &step.statements);
+    let causes = causes.iter().filter_map(|step| step.statements.first());
+    causes.chain(&outcome.statements).chain(notes).take(MAX_STATEMENTS).cloned().collect()
 }
 
 impl Explainer<'_> {

@@ -19,7 +19,11 @@ pub(super) fn step_text(session: Session, suggestion: Suggestion, is_untouched: 
     let question = question(session, suggestion, is_untouched);
     let Some(gesture) = gesture(session, suggestion, is_untouched) else { return question.into() };
     // These steps first say what has happened.
-    let is_statement = !question.ends_with('?');
+    let is_statement = match suggestion {
+        Suggestion::Restart | Suggestion::ResumeAndRetry | Suggestion::Watch => true,
+        Suggestion::Heal => !session.with_sim(is_partitioned),
+        _ => false,
+    };
     session.with_names(if is_statement { format!("{question} {gesture}") } else { format!("{gesture} {question}") })
 }
 

@@ -111,7 +111,7 @@ fn ExplanationDialog<A: EventProvider>(run: A, explanation: Memo<Explanation>, f
 
 fn answer<A: EventProvider>(run: A, explanation: Explanation) -> AnyView {
     let step = move |step: Step| {
-        let content = view! { <span class="ev-at">{run.format_time(step.at)}</span><span>{step.text}</span> };
+        let content = view! { <span class="ev-at">{run.format_time(step.at)}</span><span>{step.text()}</span> };
         let body = match step.event {
             Some(event) => {
                 let current = move || (run.event_count() == event + 1).then_some("step");

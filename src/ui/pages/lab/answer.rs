@@ -5,6 +5,7 @@ use super::state::LabState;
 use crate::ui::features::header::menus::{LAB_URL, TRADE_OFFS_URL};
 use conclave_engine::lab::Plot;
 use conclave_engine::lab::job_scheduler::{Phase, Progress};
+use conclave_state::lab::claims::confirms_safety_claim;
 use conclave_state::lab::readings::{Readings, has_unequal_timeout};
 use conclave_state::lab::verdict::Verdict;
 use conclave_text::{format_number, t};
@@ -33,8 +34,10 @@ pub fn AnswerCard(lab: LabState) -> impl IntoView {
     };
     let advice = move || {
         let loaded = lab.loaded()?;
+        let is_confirmed =
+            || lab.with_visible_results(|results| confirms_safety_claim(Readings::new(&loaded.experiment, results)));
         let (text, reason, url, label) = match loaded.id.as_str() {
-            "safety" if headline() == t!("lab-verdict-algorithms") => {
+            "safety" if verdict.with(Option::is_some) && is_confirmed() => {
                 (t!("lab-advice"), t!("lab-advice-reason"), TRADE_OFFS_URL, t!("lab-open-trade-offs"))
             }
             "messages" => ("", "", "#/lab/message-count", t!("lab-open-fair-comparison")),

@@ -6,7 +6,7 @@ use super::timeout_chart::timeout_chart;
 use conclave_engine::lab::{CENSORED, Experiment, Metric, Plot, Unit};
 use conclave_formats::url::TrialId;
 use conclave_state::lab::claims::cuts_followers;
-use conclave_state::lab::readings::{ALL_RUNS, Readings, caveat, elector, reading_label};
+use conclave_state::lab::readings::{ALL_RUNS, Readings, caveat, elector, has_unequal_timeout, reading_label};
 use conclave_text::comparison::Elector;
 use conclave_text::messages::lab_page::elector_heading;
 use conclave_text::{format_duration, t};
@@ -39,7 +39,8 @@ fn chart(lab: LabState, id: &str, readings: Readings<'_>) -> BarGrid {
         let counts_damage = is_harm && readings.metric().unit() == Unit::Count;
         let worst = if counts_damage { t!("lab-caveat-worst", count = reading.example) } else { String::new() };
         // The heading of a group already says where its tokens come from.
-        let caveat = Some(caveat(experiment, case)).filter(|it| !is_grouped || it != t!("lab-caveat-store-tokens"));
+        let is_in_heading = is_grouped && experiment.cases[case].scenario.store.grants_tokens;
+        let caveat = (!is_in_heading || has_unequal_timeout(experiment, case)).then(|| caveat(experiment, case));
         Bar {
             text: readings.format(reading.value),
             fraction: reading.value.min(full) as f64 / full as f64,

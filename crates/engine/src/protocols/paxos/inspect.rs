@@ -182,6 +182,7 @@ impl PaxosDisk {
             accepted: accepted.values().next_back().map(|acceptance| acceptance.ballot),
             accepted_value: accepted.values().next_back().map(|acceptance| acceptance.value.to_string()),
             stored_acceptances: self.latest_acceptances(),
+            first_stored: self.accepted.values().next().map(|stored| (stored.ballot, stored.value.to_string())),
             first_chosen: chosen.first().map(Value::to_string),
             ..AcceptorState::default()
         }

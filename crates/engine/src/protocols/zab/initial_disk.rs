@@ -38,7 +38,7 @@ impl Disk {
                 let history_len = self.history.len() as u32;
                 self.snapshot_len = Some(parse_u32(value)?)
                     .filter(|count| *count <= history_len)
-                    .ok_or(ValidationError::InitialBeyondHistory { max: history_len })?;
+                    .ok_or(ValidationError::InitialBeyondHistory { max: history_len.into() })?;
             }
             _ => return Err(DiskKind::Zab.unknown_field(field)),
         }

@@ -32,6 +32,14 @@ fn it_has_the_diagnosis_one_check_and_the_period() {
 }
 
 #[test]
+fn it_lists_the_start_of_a_tenure_whose_end_is_undated() {
+    let mut logs = load_fixture("etcd-classic");
+    logs.retain(|(name, _)| name == "n3.log");
+    let text = brief(&logs);
+    assert!(text.contains("(term 2, from 14:20:56)"), "{text}");
+}
+
+#[test]
 fn it_lists_the_terms_of_the_leaders() {
     let text = brief(&load_fixture("etcd"));
     assert!(text.contains("Leaders: n1 (term 2") && text.contains("n3 (term 3)"), "{text}");

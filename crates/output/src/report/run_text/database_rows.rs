@@ -8,6 +8,19 @@ use conclave_text::{format_node_set, with_names};
 /// Empty unless the nodes are a database.
 pub(super) fn database_rows(sim: &dyn Simulation) -> Vec<Row> {
     let Some(state) = sim.replication() else { return Vec::new() };
+    let mut rows = Vec::from_iter(describe_replication(sim).map(|text| ("Replication", text)));
+    let diverged: NodeSet = state.databases.iter().filter(|one| one.is_diverged).map(|one| one.node).collect();
+    if !diverged.is_empty() {
+        let text = format!("{} can't follow the primary until rewound (use_pg_rewind)", format_node_set(diverged));
+        rows.push(("Diverged timeline", with_names(sim, text)));
+    }
+    rows.extend(data_loss_row(sim));
+    rows
+}
+
+/// Whether the database lost acknowledged writes. `None` unless the nodes are a database.
+pub(super) fn data_loss_row(sim: &dyn Simulation) -> Option<Row> {
+    let state = sim.replication()?;
     let losses = if state.replicas.iter().all(|replica| replica.exclusion == Some(Exclusion::NoData)) {
         "all were lost, because every disk was wiped"
     } else if state.promotions.iter().any(|promotion| promotion.winner.is_diverged() && promotion.loses_writes()) {
@@ -19,15 +32,6 @@ pub(super) fn database_rows(sim: &dyn Simulation) -> Vec<Row> {
     } else {
         "none lost"
     };
-    let mut rows = Vec::from_iter(describe_replication(sim).map(|text| ("Replication", text)));
-    let diverged: NodeSet = state.databases.iter().filter(|one| one.is_diverged).map(|one| one.node).collect();
-    if !diverged.is_empty() {
-        let text = format!("{} can't follow the primary until rewound (use_pg_rewind)", format_node_set(diverged));
-        rows.push(("Diverged timeline", with_names(sim, text)));
-    }
-    rows.push((
-        if sim.facts().app().is_some() { "Other clients' writes" } else { "Acknowledged writes" },
-        losses.into(),
-    ));
-    rows
+    let label = if sim.facts().app().is_some() { "Other clients' writes" } else { "Acknowledged writes" };
+    Some((label, losses.into()))
 }

@@ -64,7 +64,8 @@ fn describe(words: &Words, election: &Election) -> String {
 /// For example, `10 Election and 4 OK messages`.
 pub(super) fn describe_counts(words: &Words, counts: &[(&str, u64)]) -> String {
     let describe = |&(id, count): &(&str, u64)| {
-        format!("{} {}", format_number(count), words.name("message", id).trim_end_matches(" message"))
+        let short_name = words.find(&format!("message.{id}.short"));
+        format!("{} {}", format_number(count), short_name.map_or_else(|| words.name("message", id), Into::into))
     };
     let noun = if matches!(counts, [(_, 1)]) { "message" } else { "messages" };
     format!("{} {noun}", format_list(&counts.iter().map(describe).collect::<Vec<_>>()))

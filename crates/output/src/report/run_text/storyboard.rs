@@ -1,13 +1,13 @@
 //! The output of `check --captions`: each caption with the state that readers see above it.
 
-use super::database_rows::database_rows;
-use super::write_rows::write_rows;
+use super::database_rows::data_loss_row;
+use super::write_rows::outcome_rows;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{CoordinationState, LogEntry, Micros, NodeSet, RequestOutcome, ShortText, Simulation};
 use conclave_formats::RunSource;
 use conclave_formats::replay::{ReplayError, player_at};
-use conclave_render::model::describe_node;
+use conclave_render::model::describe_node_state;
 use conclave_render::picture::{Layers, StageState};
 use conclave_render::story::Story;
 use conclave_text::headline::headline;
@@ -83,8 +83,7 @@ fn describe_state(words: &Words, sim: &dyn Simulation) -> Vec<String> {
         lines.push(format!("Writes that the store has accepted: {}", stats.accepted));
         lines.push(format!("Stale writes to the store: {} rejected, {} accepted", stats.rejected, stats.corrupted));
     }
-    let rows =
-        write_rows(words, sim).into_iter().chain(database_rows(sim)).filter(|(label, _)| label.ends_with("writes"));
+    let rows = outcome_rows(sim).into_iter().chain(data_loss_row(sim));
     lines.extend(rows.map(|(label, value)| format!("{label}: {}", with_names(sim, value))));
     if let Some((_, read)) = sim.clients().all().filter(|(_, request)| request.is_read).last() {
         let result = match read.outcome {
@@ -103,8 +102,7 @@ fn node_groups(sim: &dyn Simulation) -> Vec<(NodeSet, String)> {
     let layers = Layers::NONE.with(StageLayer::Roles, true).with(StageLayer::Terms, true).with(StageLayer::Store, true);
     let mut groups: Vec<(NodeSet, String)> = Vec::new();
     for (node, model) in sim.topology().nodes().zip(StageState::from_sim(sim).scene.nodes) {
-        let spoken = describe_node(&model, None, layers);
-        let mut state = with_names(sim, spoken.split_once(", ").map_or("", |(_, state)| state).to_owned());
+        let mut state = with_names(sim, describe_node_state(&model, None, layers).join(", "));
         if let Some(mut log) = sim.inspect(node).replica.filter(|log| !log.entries.is_empty()) {
             // A crash erases the commit index, but a figure still draws the committed entries as such.
             if sim.node(node).is_down()

@@ -15,7 +15,9 @@ use conclave_engine::sim::{
 };
 use conclave_text::messages::captions::quote;
 use conclave_text::messages::store_writes::{describe_corruption, describe_outcome};
-use conclave_text::{Names, Topic, Words, describe_action, describe_event, format_node_set};
+use conclave_text::{
+    Names, Topic, Words, describe_action, describe_event, format_node_set, refusal_reason, with_names,
+};
 use std::collections::VecDeque;
 
 #[derive(Default)]
@@ -85,10 +87,14 @@ impl Timeline {
                 // The request's own line says the same.
                 EventKind::ClientRequest { .. } if is_result => {}
                 EventKind::ActionFailed if is_result => {
-                    let text = describe_event(words, simulation, event).text;
-                    return self
-                        .lines
-                        .push(event.at, &text.replacen("action", &format!("\"{}\" action", action.name), 1));
+                    let target = if event.process == ProcessId::Store {
+                        String::new()
+                    } else {
+                        format!(" on {}", event.process)
+                    };
+                    let reason = words.name("reason", refusal_reason(simulation, event).0);
+                    let text = format!("The \"{}\" action had no effect{target}: {reason}.", action.name);
+                    return self.lines.push(event.at, &with_names(simulation, text));
                 }
                 _ => self.push_action(&action, is_result),
             }

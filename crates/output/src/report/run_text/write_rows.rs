@@ -10,9 +10,23 @@ const MAX_VALUES: usize = 3;
 
 /// Empty if no client wrote and every entry is committed.
 pub(super) fn write_rows(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
-    let Writes { log_kind: Some(kind), requests, mut uncommitted } = simulation.facts().writes() else {
+    let Writes { log_kind: Some(kind), mut uncommitted, .. } = simulation.facts().writes() else {
         return Vec::new();
     };
+    let mut rows = outcome_rows(simulation);
+    uncommitted.sort_by_key(|entry| (entry.term, entry.index));
+    let mut stretches = uncommitted.chunk_by(|a, b| (a.index + 1, a.term, a.holders) == (b.index, b.term, b.holders));
+    rows.extend(
+        stretches.by_ref().take(MAX_ROWS).map(|entries| ("Not committed", describe_entries(words, kind, entries))),
+    );
+    let more = stretches.flatten().count() as u64;
+    rows.extend((more > 0).then(|| ("Not committed", format!("and {} more", format_number(more)))));
+    rows
+}
+
+/// What became of the clients' writes.
+pub(super) fn outcome_rows(simulation: &dyn Simulation) -> Vec<Row> {
+    let Writes { log_kind: Some(_), requests, .. } = simulation.facts().writes() else { return Vec::new() };
     let with_outcome = |matches: fn(RequestOutcome) -> bool| -> Vec<Write> {
         requests.iter().copied().filter(|write| matches(write.outcome)).collect()
     };
@@ -29,14 +43,6 @@ pub(super) fn write_rows(words: &Words, simulation: &dyn Simulation) -> Vec<Row>
         ("Unanswered writes", unanswered.join("; ")),
     ];
     rows.retain(|(_, text)| !text.is_empty());
-
-    uncommitted.sort_by_key(|entry| (entry.term, entry.index));
-    let mut stretches = uncommitted.chunk_by(|a, b| (a.index + 1, a.term, a.holders) == (b.index, b.term, b.holders));
-    rows.extend(
-        stretches.by_ref().take(MAX_ROWS).map(|entries| ("Not committed", describe_entries(words, kind, entries))),
-    );
-    let more = stretches.flatten().count() as u64;
-    rows.extend((more > 0).then(|| ("Not committed", format!("and {} more", format_number(more)))));
     rows
 }
 

@@ -147,11 +147,7 @@ fn news(sim: &dyn Simulation, verdicts: &[Option<Safeguard>], routine: Option<St
     let since = sim.now().saturating_sub(NEWS_INTERVALS * sim.workload().interval);
     let mut recent = sim.facts().repeats().iter().rev().take_while(|repeat| repeat.at >= since);
     Some(match recent.find(|repeat| verdicts.contains(&repeat.stopped_by)) {
-        Some(repeat) => {
-            let text = describe_repeat(sim, repeat);
-            let verdict = text.rsplit(": ").next().unwrap_or_default().to_owned();
-            (vec![text, verdict], if repeat.stopped_by.is_some() { "st-good" } else { "st-bad" })
-        }
+        Some(repeat) => (describe_repeat(sim, repeat), if repeat.stopped_by.is_some() { "st-good" } else { "st-bad" }),
         None => (Vec::from_iter(routine), "st-ink"),
     })
 }

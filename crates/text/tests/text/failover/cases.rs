@@ -30,7 +30,7 @@ fn a_dropped_vote_is_named_in_the_story_and_in_details() {
     assert_tells(&player, &["The scenario crashed leader N2.", " noticed after ", &drop, " won term "]);
     let sections = explain(&words(&player), player.sim(), Question::Headline).sections;
     assert!(
-        sections[2].text.contains(&drop) && sections[2].steps.iter().any(|step| step.text.starts_with("You dropped"))
+        sections[2].text.contains(&drop) && sections[2].steps.iter().any(|step| step.text().starts_with("You dropped"))
     );
 }
 
@@ -170,8 +170,7 @@ fn a_stale_write_is_told_from_the_pause_to_its_result() {
                 &["You paused leader", if player.sim().is_store_fenced() { result } else { "sold it too" }],
             );
             let sections = explain(&words(&player), player.sim(), Question::Headline).sections;
-            let events: String =
-                sections.iter().flat_map(|section| &section.steps).map(|step| step.text.clone()).collect();
+            let events: String = sections.iter().flat_map(|section| &section.steps).map(|step| step.text()).collect();
             let seat = player.sim().store().ledger.back().unwrap().number + 1;
             assert!(
                 events.contains("You paused") && events.contains(&format!("work on seat {seat}.")),

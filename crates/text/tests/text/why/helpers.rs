@@ -58,7 +58,7 @@ pub fn ask(sim: &dyn Simulation, protocol: &str, question: Question) -> Explanat
         assert!((1..=3).contains(&explanation.summary.len()), "{:?}", explanation.summary);
     }
     for section in explanation.sections.clone() {
-        explanation.steps.push(Step { event: None, at: None, text: section.text, rule: None });
+        explanation.steps.push(Step { event: None, at: None, statements: vec![section.text], rule: None });
         explanation.steps.extend(section.steps);
     }
     assert!(!explanation.steps.is_empty(), "{}: no answer", explanation.question);
@@ -66,14 +66,14 @@ pub fn ask(sim: &dyn Simulation, protocol: &str, question: Question) -> Explanat
     for step in &explanation.steps {
         let event = step.event.map(|event| sim.history().event(event).expect("the step's event is retained"));
         assert_eq!(event.map(|event| event.at), step.at, "a step has the time of its event");
-        assert!(step.text.ends_with(['.', '!', '?']), "not a sentence: {}", step.text);
-        assert!(!step.text.contains(['{', '}']), "unfilled placeholder: {}", step.text);
+        assert!(step.text().ends_with(['.', '!', '?']), "not a sentence: {}", step.text());
+        assert!(!step.text().contains(['{', '}']), "unfilled placeholder: {}", step.text());
     }
     explanation
 }
 
 pub fn full_text(explanation: &Explanation) -> String {
-    explanation.steps.iter().map(|step| step.text.as_str()).collect::<Vec<_>>().join("\n")
+    explanation.steps.iter().map(|step| step.text()).collect::<Vec<_>>().join("\n")
 }
 
 pub fn cites(explanation: &Explanation, prefix: char, number: u8) -> bool {

@@ -113,7 +113,7 @@ fn stale_read_is_explained_by_the_newer_acknowledged_write() {
     let is_read = |event: &&Event| matches!(event.kind, EventKind::ClientResponse { response: Reply::Read { .. }, .. });
     let read = sim.history().events().rfind(is_read).expect("a read response").id;
     let explanation = ask(sim.as_ref(), "raft", Question::Event(read));
-    let first = &explanation.steps[0].text;
+    let first = &explanation.steps[0].text();
     assert!(first.contains("returned x=1 at "), "{first}");
     assert!(first.contains(", but the write of x=2 had already been acknowledged at "), "{first}");
     assert!(explanation.steps.iter().any(|step| step.event == Some(isolation)), "{}", full_text(&explanation));
