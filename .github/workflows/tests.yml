@@ -1,4 +1,4 @@
-# Tests pull requests and main. Publishing doesn't wait for this workflow, so a new Rust or Node.js can't block it.
+# Tests pull requests and main. The Pages workflow doesn't wait for these jobs.
 name: Tests
 on:
   pull_request:
@@ -9,8 +9,6 @@ permissions:
   contents: read
 jobs:
   ci:
-    # The Pages workflow runs this job on main.
-    if: github.event_name != 'push'
     uses: ./.github/workflows/test-job.yml
     with: { name: ci, command: .ci/run }
   packaging:

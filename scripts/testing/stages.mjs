@@ -18,6 +18,8 @@ const WEB = wasmTarget(WEB_TARGET);
 const WASI = wasmTarget("wasm32-wasip1");
 /** The golden histories are short, so optimizing the engine would take longer than it saves. */
 const UNOPTIMIZED = ["--config", "profile.dev.package.conclave-engine.opt-level=0"];
+/** Chromium without its user interface takes a fifth less CPU time. */
+const HEADLESS_SHELL = { CHROMIUM: process.env.CHROMIUM || findProgram("chromium-headless-shell") };
 
 const clippy = (/** @type {string[]} */ ...args) => ["cargo", "clippy", "--locked", ...args, "--", "-Dwarnings"];
 const cargoTest = (/** @type {string[]} */ ...args) => ["cargo", "test", "--locked", "--no-fail-fast", ...args];
@@ -169,16 +171,24 @@ export const STAGES = [
     env: separateDirectory("raft-rs"),
   },
   {
-    name: "chromium",
+    name: "site-journeys",
     tier: "full",
-    description: "browser tests on the release build",
-    needs: ["release-build", "cli"],
+    description: "main user journeys in Chromium, on the release build",
+    needs: ["release-build"],
     // Browser tests have timeouts.
     startsAlone: true,
-    // The other browser tests repeat each step of the journeys.
+    commands: [playwright("--project=app", "journeys")],
+    env: HEADLESS_SHELL,
+    runsTests: true,
+  },
+  {
+    name: "chromium",
+    tier: "full",
+    description: "the other browser tests, on the release build",
+    needs: ["release-build", "cli"],
+    startsAlone: true,
     commands: [playwright("--project=app", "--grep-invert", "journeys.spec")],
-    // Chromium without its user interface takes a fifth less CPU time.
-    env: { CHROMIUM: process.env.CHROMIUM || findProgram("chromium-headless-shell") },
+    env: HEADLESS_SHELL,
     runsTests: true,
   },
   {
