@@ -13,6 +13,7 @@ import { StepsPage } from "./pages/steps.mjs";
 import { PrintoutPage, ScenesPage } from "./pages/teaching.mjs";
 import { openApp } from "./support/app.mjs";
 import {
+  expectCaptions,
   expectHistoryEntry,
   expectRun,
   expectSavedScenes,
@@ -30,16 +31,6 @@ const readExport = (name) => JSON.parse(readFixture(`de7134c9/exported/${name}.j
 
 // With reduced motion, nothing plays by itself.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
-
-/** Steps backward through the captions, and checks that the recording plays them, not the live figure. */
-async function expectCaptions(figure, captions) {
-  await figure.slider.press("End");
-  for (const caption of captions.toReversed()) {
-    await figure.slider.press("ArrowLeft");
-    await expect(figure.caption).toContainText(caption);
-  }
-  await expect(figure.frame).toHaveCount(0);
-}
 
 /** Checks that the open run has every field of `scenario`. */
 async function expectScenario(page, scenario) {

@@ -8,6 +8,8 @@ mod cli;
 mod library;
 mod recorded;
 #[cfg(feature = "cli")]
+mod release_0fa1ffc3;
+#[cfg(feature = "cli")]
 mod release_bab27fa;
 #[cfg(feature = "cli")]
 mod release_bab8b34;

@@ -22,6 +22,8 @@ pub struct Case {
     /// The number of records in the output.
     #[serde(default)]
     pub count: usize,
+    /// The `history_digest` of an event stream.
+    pub history: Option<String>,
     /// The expected records, by index.
     #[serde(default)]
     pub records: BTreeMap<usize, Value>,
@@ -59,7 +61,24 @@ impl Case {
         for (&index, expected) in &self.records {
             assert_matches(&actual[index], expected, &format!("{}: record {index}", self.name));
         }
+        if let Some(expected) = &self.history {
+            assert_eq!(history_digest(actual), *expected, "{}: the history differs", self.name);
+        }
     }
+}
+
+/// A 64-bit FNV-1a hash of every event. It covers a fixed set of fields, so that events may gain others.
+#[cfg(feature = "cli")]
+fn history_digest(records: &[Value]) -> String {
+    const FIELDS: [&str; 9] =
+        ["/at_us", "/kind", "/node", "/cause", "/role", "/reign", "/message/kind", "/message/from", "/message/to"];
+    let mut hash: u64 = 0xcbf2_9ce4_8422_2325;
+    for event in records.iter().filter(|record| record["kind"] != "summary") {
+        for byte in serde_json::to_vec(&FIELDS.map(|field| event.pointer(field))).expect("JSON") {
+            hash = (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
+        }
+    }
+    format!("{hash:016x}")
 }
 
 /// Asserts equality, except that objects may gain fields and placeholders match any value of their type.

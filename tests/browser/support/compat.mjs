@@ -30,6 +30,16 @@ export async function reloadWith(page, items, route) {
   await new PlayPage(page).reload();
 }
 
+/** Steps backward through the captions, and checks that the recording plays them, not the live figure. */
+export async function expectCaptions(figure, captions) {
+  await figure.slider.press("End");
+  for (const caption of captions.toReversed()) {
+    await figure.slider.press("ArrowLeft");
+    await expect(figure.caption).toContainText(caption);
+  }
+  await expect(figure.frame).toHaveCount(0);
+}
+
 export async function expectRun(page, { ms, crashed }) {
   const play = new PlayPage(page);
   await play.expectTime().toBe(ms);
