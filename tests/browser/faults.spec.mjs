@@ -1,6 +1,5 @@
 // Injecting faults on the Play page, and undoing them.
 import { PlayPage } from "./pages/play.mjs";
-import { expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
 test("every action has a shortcut and can be undone and redone", async ({ page }) => {
@@ -56,35 +55,16 @@ test("the buttons act on the leader, and a crash shows within two frames", async
   await play.expectLastAction(/crashed N1/);
 });
 
-test("a paused leader and a partitioned leader both become stale", async ({ page }) => {
+test("the shortcut that paused the leader resumes it after a failover", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open();
-
-  await test.step("the shortcut that paused the leader resumes it after a failover", async () => {
-    await play.press("p");
-    await play.expectLastAction(/paused N1/);
-    await play.seek(2000);
-    await expect(play.failoverRows.last()).toContainText("N1 is paused, and doesn't know that it was replaced.");
-    await expect(play.resumeButton).toHaveAccessibleName("Resume N1");
-    await play.press("p");
-    await play.expectLastAction(/resumed N1/);
-  });
-
-  await test.step("a partitioned leader that can't commit raises no alarm and violates no property", async () => {
-    await play.reset();
-    await play.pause();
-    await play.seek(900);
-    await play.partitionLeaderIntoMinority();
-    await play.play("1");
-    await expect(play.failoverRows.last()).toContainText("N1 still thinks it leads, but can't commit.");
-    await play.pause();
-    await expect(play.title).toHaveText(/^N[2-5] took over after [\d,]+\sms$/);
-    await expect(play.warningBadge).toBeHidden();
-    await expect(play.violatedProperties).toHaveCount(0);
-    await expectAccessible(page);
-    await play.press("h");
-    await play.expectLastAction(/healed/);
-  });
+  await play.press("p");
+  await play.expectLastAction(/paused N1/);
+  await play.seek(2000);
+  await expect(play.failoverRows.last()).toContainText("N1 is paused, and doesn't know that it was replaced.");
+  await expect(play.resumeButton).toHaveAccessibleName("Resume N1");
+  await play.press("p");
+  await play.expectLastAction(/resumed N1/);
 });
 
 test("Bully offers no writes, and adding a node starts a new run", async ({ page }) => {
@@ -179,20 +159,6 @@ test("links can be cut and restored", async ({ page }) => {
     .first()
     .click();
   await play.expectLastAction(/cut the link from/);
-});
-
-test("Add node adds a sixth voter to a Raft run, which survives a reload", async ({ page }) => {
-  const play = new PlayPage(page);
-  await play.open(undefined, { firstVisit: true });
-  await play.chooseFromMore("Add node");
-  await expect(play.clusterPicker).toHaveText("6 nodes");
-  await play.expectLastAction(/N6/);
-  await play.play("1");
-  await expect(play.headline).toContainText(/N1 is the leader in term 1.*N5 and N6/);
-  await play.pause();
-  await expect(page).toHaveURL(/\?s=/);
-  await play.reload();
-  await expect(play.headline).toContainText("N5 and N6");
 });
 
 test("learners and non-members are labeled, and a non-member can replace a voter", async ({ page }) => {

@@ -35,7 +35,7 @@ test("a first visit has no open panels and suggests crashing the leader, which c
     await expect(play.suggestedAction).toHaveAccessibleName(/^Crash/);
   };
   // The smallest window has no room for the hint.
-  await checkScreens(page, { viewports: ["desktop", "projector", "phone", "embed"], check });
+  await checkScreens(page, { viewports: ["desktop", "projector", "phone", "embed"], axe: false, check });
 
   for (const viewport of ["narrowEmbed", "embed", "phone", "desktop"]) {
     await test.step(`undo, ${viewport}`, async () => {

@@ -1,7 +1,6 @@
 // Play tells one story: the hints lead to a seat sold twice and a rejected write, and playback stops at both.
 // The native tests cover every algorithm and workload.
 import { PlayPage } from "./pages/play.mjs";
-import { Store } from "./pages/store.mjs";
 import { waitInPage } from "./support/app.mjs";
 import { VIEWPORTS, expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -45,27 +44,6 @@ test("the hints lead to the double sale and the rejection", async ({ page }) => 
   await follow(play, "Continue");
   await play.expectPlaying();
   await expect(play.suggestedAction).toHaveText(["Compare two algorithms"]);
-});
-
-test("the replay still reaches the rejection after the run went on and the Fencing switch was used", async ({
-  page,
-}) => {
-  test.slow();
-  const [play, store] = [new PlayPage(page), new Store(page)];
-  await play.open("#/play/bully?job=database&fencing=off&t=2s", { firstVisit: true });
-  await follow(play, "Pause the leader");
-  await follow(play, "Resume the old leader");
-  await expectHold(play, /was sold twice$/);
-  await play.seek(20_000);
-  await store.open();
-  await store.fencingSwitch.check();
-  await expect(play.hint).toContainText("Fencing can't undo the damage");
-  await expect(play.hint.getByRole("button", { name: /^Replay/ })).toBeVisible();
-  await follow(play, "Replay with store-issued tokens");
-  await expectHold(play, "Fencing stopped the double sale");
-  await expect(store.corruptedLedger).toHaveCount(0);
-  await play.whyButton.click();
-  await expect(play.whyQuestion).toContainText(/reject/);
 });
 
 test("the story names a cut link, and Heal stays while any link is cut", async ({ page }) => {

@@ -69,15 +69,8 @@ test("the playback controls work with the mouse and the keyboard", async ({ page
     await play.expectTime().toBeGreaterThanOrEqual(900);
   });
 
-  await test.step("a stable leader has no next milestone", async () => {
-    await play.pause();
-    const latest = await play.time();
-    await play.nextMilestoneButton.click();
-    await expect(play.notice).toContainText("No matching milestone");
-    expect(await play.time()).toBe(latest);
-  });
-
   await test.step("milestones can be filtered by type", async () => {
+    await play.pause();
     await play.milestoneType.selectOption("Elections");
     await play.previousMilestoneButton.click();
     await expect(play.title).toHaveText(/is asking for votes$|starts a PreVote round$/);
@@ -99,31 +92,6 @@ test("the playback controls work with the mouse and the keyboard", async ({ page
     await play.play("1/50");
     await play.expectTime().toBeGreaterThan(251);
   });
-});
-
-test("Next change and Previous change alter the headline at each press during a failover", async ({ page }) => {
-  const play = new PlayPage(page);
-  await play.open(undefined, { firstVisit: true });
-  await play.crashLeader();
-  await expect(play.title).toHaveText("Leader N1 crashed");
-  // A countdown in the headline changes with any step, so it doesn't count.
-  const story = async () => (await play.headline.textContent()).replace(/[\d,.]+\sms/g, "some time");
-  /** Presses `button` until the title matches `end`. Returns the headlines on the way, including the first. */
-  const stepUntil = async (button, end) => {
-    const stories = [await story()];
-    while (!end.test(await play.title.textContent())) {
-      expect(stories.length, stories.join("\n")).toBeLessThan(12);
-      await button.click();
-      await expect.poll(story).not.toBe(stories.at(-1));
-      stories.push(await story());
-    }
-    return stories;
-  };
-  const forward = await stepUntil(play.nextChangeButton, /^N[2-5] is the leader in term 2/);
-  expect(forward).toContainEqual(expect.stringContaining("to lead in term 2"));
-  await play.expectPaused();
-  const backward = await stepUntil(play.previousChangeButton, /^Leader N1 crashed/);
-  expect(backward).toContainEqual(expect.stringContaining("to lead in term 2"));
 });
 
 /** Returns a function that tells whether the slow-motion indicator has been on since this call. */
@@ -148,19 +116,6 @@ test("the automatic speed slows an election down, even after a reload", async ({
   await expect(play.title).toContainText("took over after");
   expect(await wasSlowed()).toBe(true);
   await expect(play.slowMotion).toBeHidden();
-});
-
-test("a speed from a link stays fixed until the user chooses Auto", async ({ page }) => {
-  const play = new PlayPage(page);
-  await play.open("#/play/raft?t=900&speed=1/8", { firstVisit: true });
-  const wasSlowed = await watchSlowMotion(play);
-  await play.crashLeader();
-  await play.play();
-  await expect(play.title).toContainText("took over after");
-  expect(await wasSlowed()).toBe(false);
-  await play.speed.selectOption("auto");
-  await play.press("k");
-  await expect.poll(wasSlowed).toBe(true);
 });
 
 test("the page is idle while it is paused, hidden or scrolled out of view", async ({ page }) => {

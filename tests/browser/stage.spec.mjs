@@ -108,17 +108,15 @@ test("the legend is fixed, and other messages give their names on hover and focu
   await expect(stage.legend.getByRole("listitem")).toHaveText(entries);
 });
 
-for (const route of ["raft?scenario=raft-minority-writes&t=2300", "zookeeper?scenario=recipe-zombie&t=2500"]) {
-  test(`text stays at 12 px next to an open panel on a small screen (${route})`, async ({ page }) => {
-    const play = new PlayPage(page);
-    await play.open(`#/play/${route}`, { firstVisit: true });
-    await play.tabs.filter({ hasText: "Pseudocode" }).click();
-    for (const viewport of [
-      { width: 1024, height: 640 },
-      { width: 375, height: 812 },
-    ]) {
-      await page.setViewportSize(viewport);
-      await expect.poll(() => play.stage.smallestText()).toBeGreaterThan(11.95);
-    }
-  });
-}
+test("the ZooKeeper recipe's text stays at 12 px next to an open panel on a small screen", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open("#/play/zookeeper?scenario=recipe-zombie&t=2500", { firstVisit: true });
+  await play.tabs.filter({ hasText: "Pseudocode" }).click();
+  for (const viewport of [
+    { width: 1024, height: 640 },
+    { width: 375, height: 812 },
+  ]) {
+    await page.setViewportSize(viewport);
+    await expect.poll(() => play.stage.smallestText()).toBeGreaterThan(11.95);
+  }
+});

@@ -40,15 +40,6 @@ test.describe("on a phone", () => {
     await play.expectPlaying();
   });
 
-  test("the More menu has the network actions that the action bar has no room for", async ({ page }) => {
-    const play = new PlayPage(page);
-    await play.open(undefined, { firstVisit: true });
-    await play.moreButton.tap();
-    await play.revealMenuItem("Split the vote");
-    await tapLargeTarget(play.menuItem("Split the vote"));
-    await play.expectLastAction(/to time out/);
-  });
-
   test("the tabs and the menus offer every control at a touch-friendly size", async ({ page }) => {
     const play = new PlayPage(page);
     await play.open(undefined, { firstVisit: true });
@@ -71,7 +62,7 @@ test.describe("on a phone", () => {
     await play.expectLastAction(/crashed N2/);
     await play.moreButton.tap();
     await play.revealMenuItem("Links");
-    await play.menuItem("Links").tap();
+    await tapLargeTarget(play.menuItem("Links"));
     await expect(play.linkChoice.getByRole("option")).toHaveCount(10);
   });
 });

@@ -45,7 +45,6 @@ export class PlayPage {
     this.timeoutSlider = root.getByRole("slider", { name: "Failure detection timeout" });
     this.hint = root.locator(".hint-card");
     this.hideHintButton = button(this.hint, "Hide the hints");
-    this.continueButton = button(this.hint, "Continue");
     /** The highlighted button that suggests what to try next. */
     this.suggestedAction = root.locator(".primary:visible");
     this.notice = root.locator(".notice");
@@ -100,7 +99,6 @@ export class PlayPage {
     this.timingWarning = this.advancedDialog.getByRole("status").filter({ hasText: /^Warning:/ });
     this.workload = select(this.advancedDialog, /^Workload/);
     this.duelDialog = dialog(root, "Stage a duel");
-    this.proposalDialog = dialog(root, "Propose a value");
     this.proposalValues = this.openDialog.getByRole("textbox", { name: "Value" });
     this.networkDialog = dialog(root, "Links");
     this.linkChoice = this.networkDialog.getByRole("combobox");
