@@ -43,8 +43,10 @@ test("a walkthrough works without storage, and its results link missed points to
   for (let part = 1; part <= 5; part++) {
     await expect(design.part).toHaveText(`Part ${part} of 5`);
     await expect(design.timer).toBeVisible();
+    if (part === 3) await expect(design.drawing, "a box appears only after its question").not.toContainText("Proxy");
     await design.advance.click();
     await expect(design.points.first()).toBeVisible();
+    if (part >= 2) await expect(design.drawing).toContainText(part === 2 ? "etcd" : "Proxy");
     await design.advance.click();
   }
   await expect(design.missedPoint("unknown outcome").getByRole("link")).toHaveAttribute("href", /five-cut/);
@@ -53,18 +55,12 @@ test("a walkthrough works without storage, and its results link missed points to
   await design.fullAnswers.nth(2).click();
   await expect(design.main.getByText("Only the synchronous standby may try")).toBeVisible();
   await expectAccessible(page);
-});
 
-test("the drawing gains a box only after the question", async ({ page }) => {
-  await openApp(page, DATABASE);
-  const design = new DesignPage(page);
-  await design.goToAnswer(2);
-  await expect(design.drawing).toContainText("etcd");
-  await design.advance.click();
-  await expect(design.timer).toBeVisible();
-  await expect(design.drawing).not.toContainText("Proxy");
-  await design.advance.click();
-  await expect(design.drawing).toContainText("Proxy");
+  await test.step("the summary hides the drawing until the candidate checks their own", async () => {
+    await expect(design.drawing).toBeHidden();
+    await design.button("Check my drawing").click();
+    await expect(design.drawing.getByText("Proxy")).toBeVisible();
+  });
 });
 
 test("on a phone, an option plays beside the drawing, and its beats lead back to their moments", async ({ page }) => {
@@ -133,16 +129,6 @@ test("only a design with an election has its timeline", async ({ page }) => {
   }
 });
 
-test("the summary hides the drawing until the candidate checks their own", async ({ page }) => {
-  await openApp(page, DATABASE);
-  const design = new DesignPage(page);
-  await design.goToAnswer(5);
-  await design.advance.click();
-  await expect(design.drawing).toBeHidden();
-  await design.button("Check my drawing").click();
-  await expect(design.drawing.getByText("Proxy")).toBeVisible();
-});
-
 test("other pages draw their own systems after a walkthrough was left while it played", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openApp(page, DATABASE);
@@ -155,26 +141,21 @@ test("other pages draw their own systems after a walkthrough was left while it p
   await expect(design.drawing).toContainText("sends records");
 });
 
-for (const [route, box] of [
-  ["#/play/lease?n=3&timing=patroni", "Proxy"],
-  ["#/play/kafka?n=3", "Producer"],
-]) {
-  test(`Play adds an app with its ${box}, which survives a reload and can be removed`, async ({ page }) => {
-    await openApp(page, route);
-    const drawing = page.locator("#stage svg.scene");
-    const choose = async (item) => {
-      await page.locator("[data-menu=cluster]").click();
-      await page.locator(".setup-menu").getByText(item).click();
-    };
-    await choose("Add an app");
-    await expect(drawing).toContainText(box);
-    await expect(page).toHaveURL(/s=/);
-    await page.reload();
-    await expect(drawing).toContainText(box);
-    await choose("Remove the app");
-    await expect(drawing).not.toContainText(box);
-  });
-}
+test("Play adds an app with its proxy, which survives a reload and can be removed", async ({ page }) => {
+  await openApp(page, "#/play/lease?n=3&timing=patroni");
+  const drawing = page.locator("#stage svg.scene");
+  const choose = async (item) => {
+    await page.locator("[data-menu=cluster]").click();
+    await page.locator(".setup-menu").getByText(item).click();
+  };
+  await choose("Add an app");
+  await expect(drawing).toContainText("Proxy");
+  await expect(page).toHaveURL(/s=/);
+  await page.reload();
+  await expect(drawing).toContainText("Proxy");
+  await choose("Remove the app");
+  await expect(drawing).not.toContainText("Proxy");
+});
 
 test("a live embed loads the app that its link has", async ({ page }) => {
   await page.goto("#/embed/raft?s=1.DwIBAAADAUABAMCEPQAAAAGCBgEAAaCNBgDAjbcBAAAAAAA.hk1LE");

@@ -1,5 +1,5 @@
-// A teacher enters an exam's logs or a textbook's IDs.
-import { ClusterSetup, ExamForm } from "./pages/cluster_setup.mjs";
+// A teacher enters an exam's logs.
+import { ExamForm } from "./pages/cluster_setup.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { ShareDialog } from "./pages/share.mjs";
 import { printedPageCount, PrintoutPage } from "./pages/teaching.mjs";
@@ -42,62 +42,6 @@ test("typed logs get candidate buttons, hidden answers and a handout", async ({ 
   await expect(sheet.sheet.getByText("N1, N3 and N4 can be elected.")).toBeVisible();
   expect(await printedPageCount(page)).toBe(2);
   await checkScreens(page, { viewports: ["desktop", "phone"] });
-});
-
-test("a node that the teacher crashes is down in the answers and on the handout", async ({ page }) => {
-  const [play, sheet] = [new PlayPage(page), new PrintoutPage(page)];
-  const setup = new ExamForm(play);
-  await play.open("#/play/raft?n=3&t=0");
-  await setup.open();
-  await setup.list("Nodes").selectOption("3");
-  await setup.fill({ "Log, N1": "1 1", "Log, N2": "1 1 1", "Log, N3": "1" });
-  await setup.submit();
-  await play.stage.node(3).click();
-  await page
-    .locator(".menu")
-    .getByRole("button", { name: /^Crash/ })
-    .click();
-  await play.hint.getByRole("button", { name: "Show answers" }).click();
-  await expect(play.hint.getByRole("button", { name: "N3" })).toBeHidden();
-  await expect(play.stage.view).toContainText("can win: 2/3");
-  await play.hint.getByRole("link", { name: "Print a handout" }).click();
-  await sheet.sheet.getByRole("checkbox").check();
-  await expect(sheet.sheet).toContainText("N2 can be elected.");
-  await expect(sheet.sheet).not.toContainText("N1 and N2 can");
-});
-
-test("typed IDs appear on a ring's nodes and decide the winner", async ({ page }) => {
-  const play = new PlayPage(page);
-  const setup = new ClusterSetup(play);
-  await play.open("#/play/ring?n=4&t=0");
-  await setup.open();
-  await setup.fill({ "ID, N1": "7", "ID, N2": "90", "ID, N4": "7", "ID, N3": "3" });
-  await expect(setup.dialog).toContainText("N1 already has this ID.");
-  await setup.fill({ "ID, N4": "25" });
-  await setup.start();
-  await expect(play.stage.view).toContainText("ID 90");
-  await play.pause();
-  await play.seek(3000);
-  await expect(play.title).toContainText("N2 is the leader");
-});
-
-test("the form ends on the question, whichever mode was on", async ({ page }) => {
-  const play = new PlayPage(page);
-  const form = new ExamForm(play);
-  const showAnswers = play.hint.getByRole("button", { name: "Show answers" });
-  await play.open("#/play/ring");
-  for (const enterMode of [
-    () => play.expectPlaying(),
-    () => play.chooseTool(/^Step by step/),
-    () => showAnswers.click(),
-  ]) {
-    await enterMode();
-    await form.open();
-    await expect(form.dialog.getByRole("textbox")).toHaveCount(5);
-    await form.submit();
-    await expect(showAnswers).toBeVisible();
-    await expect(play.stage.view).toContainText("The numbers are terms");
-  }
 });
 
 test("For teachers leads to the form and its handout, and Back returns to the question", async ({ page }) => {

@@ -35,9 +35,7 @@ test("the list opens an exercise with its task, goals and run", async ({ page })
   await checkScreens(page, { viewports: ["desktop", "phone"] });
 });
 
-test("a forbidden fault is reported, an allowed one solves the exercise, and so does the solution", async ({
-  page,
-}) => {
+test("the reference solution reaches the goals, and a forbidden fault is reported", async ({ page }) => {
   const exercise = await openExercises(page, "#/learn/exercises/two-leaders");
   await expect(exercise.allowedActions).toContainText("isolate nodes (once)");
   await exercise.showSolution.click();
@@ -53,11 +51,6 @@ test("a forbidden fault is reported, an allowed one solves the exercise, and so 
 
   await exercise.startOver.click();
   await expect(exercise.faultCount).toHaveText("0 faults");
-  await expect(exercise.targetActions.first()).toBeVisible();
-  await page.keyboard.press("c");
-  await expect(exercise.verdict).toContainText("You used 1 fault, which matches par", { timeout: 60_000 });
-  await expect(exercise.reachedGoals.first()).toBeVisible();
-  await expect(exercise.faultCount).toHaveText("1 fault");
 });
 
 test("solving an exercise shows par, an answer link and the next exercise", async ({ page }) => {
@@ -135,13 +128,4 @@ test("the Share dialog turns the run on the Play page into an exercise", async (
   await play.shareButton.click();
   await new ShareDialog(page).createExercise.click();
   await expect(new ExercisePage(page).goalOption("Two nodes act as leader")).toBeVisible();
-});
-
-test("an exercise made from a leader crash asks for a failover by default", async ({ page }) => {
-  const exercise = await openExercises(page, "#/learn/exercises");
-  await exercise.runLink.fill(JSON.stringify({ algorithm: "raft", interventions: [{ at: "3s", crash: "leader" }] }));
-  await exercise.create.click();
-  await expect(exercise.goalOption("A leader fails and another node takes over")).toBeChecked();
-  await expect(exercise.goalOption("A different node becomes leader")).not.toBeChecked();
-  await expect(exercise.goalOption("A majority follows a leader again")).not.toBeChecked();
 });

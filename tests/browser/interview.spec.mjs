@@ -52,7 +52,10 @@ test.describe("on a phone", () => {
     test.slow();
     await openApp(page, "#/learn/interview");
     const card = new InterviewPage(page);
-    for (const { id, title } of JSON.parse(readRepoFile("assets/interview/index.en.json")).questions) {
+    const { topics, questions } = JSON.parse(readRepoFile("assets/interview/index.en.json"));
+    await expect(card.topics).toContainText(topics.map((topic) => topic.title));
+    await expect(card.questionLinks).toHaveText(questions.map((question) => question.title));
+    for (const { id, title } of questions) {
       await goToRoute(page, `#/learn/interview/${id}?ask=0`);
       await expect(card.title).toHaveText(title);
       await expect(card.stage.nodes.first()).toBeInViewport();
@@ -90,14 +93,6 @@ for (const folder of ["", "de/"]) {
     expect(Math.min(...sizes) * 0.75).toBeGreaterThanOrEqual(9);
   });
 }
-
-test("the overview lists every question under its topic", async ({ page }) => {
-  const { topics, questions } = JSON.parse(readRepoFile("assets/interview/index.en.json"));
-  await openApp(page, "#/learn/interview");
-  const overview = new InterviewPage(page);
-  await expect(overview.topics).toContainText(topics.map((topic) => topic.title));
-  await expect(overview.questionLinks).toHaveText(questions.map((question) => question.title));
-});
 
 test("the 15-minute plan leads from page to page and keeps its progress", async ({ page }) => {
   await openApp(page, "#/learn/interview");

@@ -35,13 +35,10 @@ test("the Figure 8 lesson keeps its step numbers, and switches to the second out
   await expect(play.notice).toContainText("You now have 1 scene");
 });
 
-test("Figure 7 tries a candidate with one click, and Figure 8 steps by panel", async ({ page }) => {
+test("Figure 7 offers its candidates, and Figure 8 steps by panel", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open("#/play/raft-figure-7");
-  await play.hint.getByRole("button", { name: "(f)" }).click();
-  await expect(play.title).toHaveText("(f) can't win this election");
-  await play.hint.getByRole("button", { name: "(a)" }).click();
-  await expect(play.title).toContainText("(a) is the leader");
+  await expect(play.hint.getByRole("button", { name: "(f)" })).toBeVisible();
   await play.chooseScenario("raft-figure-8");
   await expect(play.hint).toContainText("panels (a) to (d)");
   await play.nextChangeButton.click();

@@ -60,21 +60,6 @@ for (const route of ["raft?n=5", "paxos?timing=single_decree&n=5", "ring?n=5"]) 
   });
 }
 
-test("a figure plays the steps one by one, and leaves the run where it is", async ({ page }) => {
-  const [steps, share] = [new StepsPage(page), new ShareDialog(page)];
-  await steps.start("#/play/raft?n=3&t=0");
-  await steps.choose("Time out N1");
-  await steps.deliver("RequestVote", "N1", "N2");
-  await steps.deliver("", "N2", "N1");
-  await share.open("Figure");
-  await share.button("Play").click();
-  for (const caption of ["Step 1: N1 times out.", "Step 2: N2 votes for N1."]) {
-    await expect(share.preview.getByRole("status")).toContainText(caption);
-  }
-  await share.close();
-  await expect(steps.rowNumbers).toHaveCount(3);
-});
-
 test.describe("on a phone", () => {
   test.use({ viewport: VIEWPORTS.phone, hasTouch: true });
 

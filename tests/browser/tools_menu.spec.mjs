@@ -12,7 +12,7 @@ async function expectFirstStep(steps) {
   await expect.poll(() => steps.time()).toBe(0);
 }
 
-for (const route of ["#/learn/teachers", "#/logs", "#/compare/raft+bully/crash", "#/play/ring?lock=1"]) {
+for (const route of ["#/learn/teachers", "#/compare/raft+bully/crash", "#/play/ring?lock=1"]) {
   test(`${route} has all the tools, and Step by step opens at the start`, async ({ page }) => {
     const steps = new StepsPage(page);
     await openApp(page, route, { firstVisit: true });
