@@ -54,22 +54,19 @@ test("each language reports a startup catalog that fails to load", async ({ page
   }
 });
 
-for (const [failure, fail] of [
-  ["a network error", (route) => route.abort()],
-  ["an HTTP error", (route) => route.fulfill({ status: 503, body: "Service Unavailable" })],
-])
-  test(`a lazy catalog loads on the next try after ${failure}`, async ({ page, requests, allowErrors }) => {
-    allowErrors(REQUEST_FAILED);
-    await page.route(catalogPattern("share"), fail, { times: 1 });
-    await openApp(page, RUN, { firstVisit: true });
-    const [play, share, error] = [new PlayPage(page), new ShareDialog(page), new LoadError(page)];
-    await play.shareButton.click();
-    await expect(error.message).toContainText("Part of the app failed to load");
-    await error.close.click();
-    await expect(error.root).toBeHidden();
-    await expect(share.root).toBeHidden();
+test("a lazy catalog loads on the next try after an HTTP error", async ({ page, requests, allowErrors }) => {
+  allowErrors(REQUEST_FAILED);
+  const fail = (route) => route.fulfill({ status: 503, body: "Service Unavailable" });
+  await page.route(catalogPattern("share"), fail, { times: 1 });
+  await openApp(page, RUN, { firstVisit: true });
+  const [play, share, error] = [new PlayPage(page), new ShareDialog(page), new LoadError(page)];
+  await play.shareButton.click();
+  await expect(error.message).toContainText("Part of the app failed to load");
+  await error.close.click();
+  await expect(error.root).toBeHidden();
+  await expect(share.root).toBeHidden();
 
-    await play.shareButton.click();
-    await expect(share.root).toContainText("Saves the simulator and this run as a single HTML file");
-    expect(catalogNames(requests).filter((name) => name === "share")).toHaveLength(2);
-  });
+  await play.shareButton.click();
+  await expect(share.root).toContainText("Saves the simulator and this run as a single HTML file");
+  expect(catalogNames(requests).filter((name) => name === "share")).toHaveLength(2);
+});

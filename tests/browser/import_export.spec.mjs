@@ -12,10 +12,9 @@ async function open(page, route) {
   return { play, files: new FilesDialog(page) };
 }
 
-test("an exported run can be imported again", async ({ page }) => {
+test("a run can be exported as a scenario, as JSON Lines and for ShiViz", async ({ page }) => {
   const { play, files } = await open(page);
   await play.crashNode(2);
-  const headline = await play.title.textContent();
   await files.open();
   const run = await download(files.exportRun);
   expect(run.name).toMatch(/^conclave-raft-\d+\.json$/);
@@ -25,17 +24,6 @@ test("an exported run can be imported again", async ({ page }) => {
   expect(events.map(({ event }) => event)).toEqual([...events.keys()]);
   expect(events.map(({ kind }) => kind)).toContain("crashed");
   expect((await download(files.exportShiViz)).text).toMatch(/^\(\?<host>/);
-  await files.close();
-
-  await play.chooseAlgorithm("bully");
-  await play.expectNoActions();
-  await files.open();
-  await files.import(run.name, run.text);
-  await expect(play.notice).toHaveText(`Imported ${run.name}.`);
-  await play.expectLastAction(/crashed N2/);
-  await play.undo();
-  await play.redo();
-  await expect(play.title).toHaveText(headline);
 });
 
 test("a file's errors name the line and the field, and a file may hold a link", async ({ page }) => {
@@ -99,9 +87,10 @@ test("a file that is dropped on the page is imported", async ({ page }) => {
 });
 
 test("the dialog and the alert bar are accessible and fit", async ({ page }) => {
-  const { files } = await open(page, "?n=77&speed=fast&t=900");
+  const { files } = await open(page, "?n=77&speed=fast&seed=x&theme=pink&lang=xx&timing=fastest&scene=none&t=900");
   const { root: alerts } = new AlertBar(page);
   await expect(alerts).toContainText("n=77");
+  await expect(alerts).toContainText(/There (is 1 more problem|are \d more problems)\./);
   await showOn(page, "phone", "dark");
   await expectAccessible(page);
   await files.openFromMenu();

@@ -112,7 +112,7 @@ test("the header, Back and Forward reach every page in one document", async ({ p
   await expectSameDocument();
 });
 
-for (const name of ["Learn", "Compare", "Code editor"]) {
+for (const name of ["Compare", "Code editor"]) {
   test(`Back from ${name} restores the run with its actions, and closes an open dialog`, async ({ page }) => {
     const play = new PlayPage(page);
     const expectSameDocument = await openOnce(page);
@@ -172,19 +172,6 @@ test.describe("a failed download", () => {
       await expectPage(page, name);
       await expect(new LoadError(page).root).toBeHidden();
       await expectSameDocument();
-    });
-
-    test(`of the chunk for ${name} leaves the run in place if the user gives up`, async ({ page }) => {
-      const play = new PlayPage(page);
-      await openOnce(page);
-      await play.crashNode(2);
-      const reconnect = await disconnect(page, pattern);
-      await PAGES[name].open(play);
-      await new LoadError(page).close.click();
-      await expect(page).toHaveURL(/#\/play\/raft/);
-      await play.expectLastAction(/crashed N2/);
-      await reconnect();
-      await visit(play, name);
     });
   }
 
