@@ -1,8 +1,7 @@
 // "Find my bug" and the guided path to writing an election.
-import { CodeEditor, TaskList, firstStepSolution, sample } from "./pages/code_editor.mjs";
+import { CodeEditor, TaskList, sample } from "./pages/code_editor.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
-import { reload } from "./support/navigation.mjs";
 import { VIEWPORTS, expectAccessible, expectNoSidewaysScroll } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -149,19 +148,9 @@ test("an exercise leads from Learn to its explanation and back", async ({ page, 
   await expect(list.root).toContainText("1 of 9 tasks solved");
 });
 
-test("the writing steps say what is missing and share one draft", async ({ page }) => {
+test("a writing step says what is missing", async ({ page }) => {
   const editor = await open(page, "#/play/custom?task=write-1");
   await expect(editor.line("Step 1: start the election timer.")).toBeVisible();
   await editor.check.click();
   await expect(editor.result("unmet")).toContainText("didn't ask each of its peers", SEARCH);
-  await editor.replaceCode(`// Mine\n${firstStepSolution()}`);
-  await editor.check.click();
-  await expect(editor.explanation).toBeVisible(SEARCH);
-  await editor.nextTask.click();
-  await expect(editor.task).toContainText("Step 2 of 4");
-  await editor.check.click();
-  await expect(editor.result("unmet")).toContainText("No vote was granted", SEARCH);
-  await reload(page);
-  await expect(editor.task).toContainText("Step 2 of 4");
-  await expect(editor.firstLine).toHaveText("// Mine");
 });

@@ -79,10 +79,9 @@ test("runaway code ends with a message, and the draft and the sandbox survive", 
     await expect(editor.actingLines.first()).toBeVisible();
     await expect(editor.error).toHaveText("");
   };
+  // These two depend on the browser's stack and on a trap. tests/scripts/sandbox.test.mjs has the other kinds.
   for (const [kind, statement, message] of [
-    ["an endless loop", "while (true) node.id;", "Check for an endless loop."],
     ["endless recursion", "const f = () => f() + 1; f();", "endless recursion"],
-    ["endless allocation", "const all = []; for (;;) all.push(new Uint8Array(1e6));", "out of memory"],
     ["a slow built-in", "const text = 'a'.repeat(4e6); for (;;) text.indexOf('ab');", "slow operations"],
   ]) {
     await test.step(kind, async () => {
