@@ -4,6 +4,7 @@ import { PlayPage } from "./pages/play.mjs";
 import { appStarted, openApp, waitInPage } from "./support/app.mjs";
 import { dropFile } from "./support/files.mjs";
 import { goToRoute } from "./support/navigation.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { checkScreens, expectAccessible, expectNoSidewaysScroll, VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -55,13 +56,13 @@ test("a comparison without fencing offers to turn it on for both runs", async ({
     "raft+bully/minority?fencing=off,off&sync=1&t=1400&stop=2300&autoplay=1",
   );
   for (const { fencing } of compare.sides) await expect(fencing).toHaveValue("off");
-  await expect(compare.verdicts).toHaveText(Array(2).fill("1 seat was sold twice without fencing."), {
-    timeout: 60_000,
-  });
+  await playUntil(page, () =>
+    expect(compare.verdicts).toHaveText(Array(2).fill("1 seat was sold twice without fencing.")),
+  );
   await play.expectPaused();
   await expect(compare.conclusion).toContainText("neither store checks fencing tokens");
   await compare.conclusion.getByRole("button", { name: "Turn fencing on for both" }).click();
-  await expect(compare.verdicts).toHaveText([/^Fencing rejected/, /^Fencing rejected/], { timeout: 60_000 });
+  await playUntil(page, () => expect(compare.verdicts).toHaveText([/^Fencing rejected/, /^Fencing rejected/]));
   await expect(compare.conclusion).toContainText("The token check protects the store");
   await play.expectPaused();
 });
@@ -101,7 +102,7 @@ test("playback fast-forwards through idle time until both sides have a new leade
   await compare.crash.click();
   await controls.playButton.click();
   await expect(controls.fastForward).toBeVisible();
-  await expect(compare.right.headline).toHaveText(HAS_LEADER, { timeout: 60_000 });
+  await playUntil(page, () => expect(compare.right.headline).toHaveText(HAS_LEADER));
 });
 
 test("a fault targets each side's leader or the selected node, and a message only its own side", async ({ page }) => {

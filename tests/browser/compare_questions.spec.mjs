@@ -3,6 +3,7 @@ import { ComparePage } from "./pages/compare.mjs";
 import { CheatSheetPage } from "./pages/interview.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { openApp } from "./support/app.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { checkScreens, VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -10,7 +11,7 @@ test("the menu's question plays to its verdict, and Enter leads through the othe
   await openApp(page, "#/play/raft?t=2s", { firstVisit: true });
   const compare = new ComparePage(page);
   await new PlayPage(page).chooseTool(/^Compare/);
-  await expect(compare.answer).toContainText("Only Bully elects a second leader", { timeout: 60_000 });
+  await playUntil(page, () => expect(compare.answer).toContainText("Only Bully elects a second leader"));
   await expect(compare.right.headline).toHaveText("Each side has a leader");
   await expect(compare.position).toHaveAttribute("aria-valuetext", "3,000 ms after the fault");
   await checkScreens(page, { viewports: ["desktop", "phone"] });

@@ -5,6 +5,7 @@ import { CounterexamplePanel } from "./pages/counterexample.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { openApp } from "./support/app.mjs";
 import { reload } from "./support/navigation.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { checkScreens, expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -14,7 +15,7 @@ async function openCounterexample(page, algorithm, rule) {
   await panel.findWithout(rule);
   await expect(panel.title).toBeVisible();
   await expect(panel.reachedOutcome).toHaveCount(0);
-  await expect(panel.reachedOutcome).toBeVisible({ timeout: 60_000 });
+  await playUntil(page, () => expect(panel.reachedOutcome).toBeVisible());
   return { panel, play: new PlayPage(page) };
 }
 
@@ -41,13 +42,13 @@ test("a replay continues past an earlier violation, and so does the comparison w
   });
   await panel.replay.click();
   await expect(panel.reachedOutcome).toHaveCount(0);
-  await expect(panel.reachedOutcome).toBeVisible({ timeout: 60_000 });
+  await playUntil(page, () => expect(panel.reachedOutcome).toBeVisible());
   await expect(play.headline).toContainText("Agreement violated");
 
   await reload(page);
   await panel.compare.click();
   const { left, right, ruleEffect } = new ComparePage(page);
-  await expect(left.headline).toContainText("Agreement violated", { timeout: 60_000 });
+  await playUntil(page, () => expect(left.headline).toContainText("Agreement violated"));
   await expect(ruleEffect).toHaveText(/diverge at 250 ms.*The violation doesn't happen/);
   await expect(left.ruleLabel).toHaveText("Rule disabled");
   await expect(right.ruleLabel).toHaveText("Rule enabled");

@@ -5,6 +5,7 @@ import { Embed } from "./pages/embed.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { PseudocodePanel } from "./pages/pseudocode.mjs";
 import { RulesDialog, SearchDialog } from "./pages/rules.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -76,7 +77,7 @@ test("a suggested rule plays past its violation to two leaders", async ({ page }
   await rules.playButton("forget_vote").click();
   await expect(counterexample.steps.filter({ hasText: "N2 restarts and has forgotten its vote" })).toHaveCount(1);
   await expect(counterexample.reachedOutcome).toHaveCount(0);
-  await expect(counterexample.reachedOutcome).toBeInViewport({ timeout: 60_000 });
+  await playUntil(page, () => expect(counterexample.reachedOutcome).toBeInViewport());
   await expect(counterexample.outcome).toContainText("N1 and N3 are acting as leader at the same time, in term 1.");
   await expect(play.stage.leader).toHaveCount(2);
   await play.expectTime().toBe(270);
@@ -94,7 +95,7 @@ test("a search finds a counterexample that can be stepped through and survives a
   await expect(counterexample.cause).toContainText("Require votes from a majority of all servers");
   await expect(counterexample.turningPoint).toHaveText(/was (still avoidable until|unavoidable from the start)/);
   await expectAccessible(page, { within: CounterexamplePanel.SELECTOR });
-  await expect(counterexample.reachedOutcome).toBeVisible({ timeout: 60_000 });
+  await playUntil(page, () => expect(counterexample.reachedOutcome).toBeVisible());
   const steps = await counterexample.steps.count();
   for (let step = 0; step < steps; step += 1) await counterexample.nextStep.click();
   await expect(play.headline).toContainText("violated");

@@ -1,6 +1,7 @@
 // Figures and captions in the <leader-election> element, and how it fits into the page around it.
 import { ElementHost } from "./pages/embed.mjs";
 import { waitInPage } from "./support/app.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { expect, test } from "./support/test.mjs";
 
 const CRASH_BUTTON = `algorithm: bully
@@ -43,7 +44,7 @@ test("a figure is small, takes the page's style, and plays its button's action",
   await player.figureButton.click();
   await expect(player.caption).toHaveText("They stop.");
   await expect(player.crashMarks).toHaveCount(1);
-  await expect(player.figureButton).toHaveText("Replay", { timeout: 30_000 });
+  await playUntil(player.html, () => expect(player.figureButton).toHaveText("Replay"));
   expect((await root.boundingBox()).height).toBe(height);
 });
 
@@ -87,7 +88,7 @@ test("a figure that starts over reports its leader again", async ({ page }) => {
   const listener = `<script>window.leaders = [];
     document.querySelector("leader-election").addEventListener("leader", (e) => leaders.push(e.detail.node))</script>`;
   const { player } = (await ElementHost.open(page, element(scenario) + listener)).element();
-  await expect(player.figureButton).toHaveText("Replay", { timeout: 30_000 });
+  await playUntil(player.html, () => expect(player.figureButton).toHaveText("Replay"));
   const [leader] = await page.evaluate(() => window.leaders.splice(0));
   await player.figureButton.press("Enter");
   await expect.poll(() => page.evaluate(() => window.leaders)).toEqual([leader]);

@@ -4,6 +4,7 @@ import { PlayPage } from "./pages/play.mjs";
 import { ShareDialog } from "./pages/share.mjs";
 import { openApp } from "./support/app.mjs";
 import { goToRoute, storedItem } from "./support/navigation.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { readRepoFile } from "./support/repo.mjs";
 import { checkScreens, expectAccessible, showOn } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -39,7 +40,7 @@ test("the reference solution reaches the goals, and a forbidden fault is reporte
   const exercise = await openExercises(page, "#/learn/exercises/two-leaders");
   await expect(exercise.allowedActions).toContainText("isolate nodes (once)");
   await exercise.showSolution.click();
-  await expect(exercise.reachedGoals.first()).toBeVisible({ timeout: 60_000 });
+  await playUntil(page, () => expect(exercise.reachedGoals.first()).toBeVisible());
   await expect(exercise.feedback).toContainText("This is the reference solution");
   await expect(exercise.faultCount).toHaveText("1 fault");
 

@@ -1,5 +1,6 @@
 // The rows that tell a failover, and the Timeout control.
 import { PlayPage } from "./pages/play.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { checkScreens } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -72,7 +73,7 @@ test("Details follows a failover as it plays, and stays while the user seeks bac
   const details = page.getByRole("dialog");
   await expect(details).toContainText("Waiting for a timeout.");
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  await expect(details).toContainText("What it cost", { timeout: 45_000 });
+  await playUntil(page, () => expect(details).toContainText("What it cost"));
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeFocused();
   await details.getByRole("button", { name: "You crashed" }).click();
   await expect(play.title).toHaveText("Leader N1 crashed");

@@ -2,6 +2,7 @@
 // The native tests cover every algorithm and workload.
 import { PlayPage } from "./pages/play.mjs";
 import { waitInPage } from "./support/app.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { VIEWPORTS, expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -21,14 +22,14 @@ const STEPS = [
 /** Waits until `name` is the only highlighted button, reads the page and presses the button. */
 async function follow(play, name) {
   await test.step(name, async () => {
-    await expect(play.suggestedAction).toHaveText([name], PLAYBACK);
+    await playUntil(play.page, () => expect(play.suggestedAction).toHaveText([name], PLAYBACK));
     await waitInPage(play.page, READING_MS);
     await play.suggestedAction.filter({ hasText: name }).click(PLAYBACK);
   });
 }
 
 async function expectHold(play, title) {
-  await expect(play.title).toHaveText(title, PLAYBACK);
+  await playUntil(play.page, () => expect(play.title).toHaveText(title, PLAYBACK));
   await play.expectPaused();
 }
 

@@ -3,6 +3,7 @@ import { LearnIndex, LearnPage, LessonPage, PracticePage, RealSystemPage } from 
 import { PlayPage } from "./pages/play.mjs";
 import { openApp } from "./support/app.mjs";
 import { goToRoute, presetStorage } from "./support/navigation.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { readRepoFile } from "./support/repo.mjs";
 import { checkScreens, showOn, VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -85,7 +86,7 @@ test("practice hides the outcome, grades the answer and keeps the score", async 
   await expect(practice.caption).toContainText("Raft:");
   await expect(practice.headlineDetails).toBeHidden();
   await practice.choices.first().click();
-  await expect(practice.feedback).toBeVisible({ timeout: 60_000 });
+  await playUntil(page, () => expect(practice.feedback).toBeVisible());
   await expect(practice.score).toContainText("of 1 correct");
   await practice.nextQuestion.click();
   await expect(practice.feedback).toHaveCount(0);

@@ -4,6 +4,7 @@ import { ScenesPage, TeachersPage } from "./pages/teaching.mjs";
 import { openApp } from "./support/app.mjs";
 import { goToRoute, presetStorage } from "./support/navigation.mjs";
 import { openOfflineExport } from "./support/offline_export.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { readRepoFile } from "./support/repo.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -14,7 +15,7 @@ async function presentLecture(page, { isOffline = false } = {}) {
   if (isOffline) await openOfflineExport(teachers.saveOffline);
   await teachers.present.click();
   await expect(scenes.skipAhead).toBeVisible();
-  await expect(scenes.classQuestion).toBeVisible();
+  await playUntil(page, () => expect(scenes.classQuestion).toBeVisible());
   return scenes;
 }
 
@@ -24,7 +25,7 @@ test("Page Down plays into the crash and holds, and a second press skips ahead",
   await expect(scenes.stepTitle).toHaveText("The leader crashes");
   expect(await scenes.time()).toBeLessThan(800);
   await expect(scenes.classQuestion).toBeHidden();
-  await expect(scenes.classQuestion).toBeVisible();
+  await playUntil(page, () => expect(scenes.classQuestion).toBeVisible());
   expect(await scenes.time()).toBe(910);
   await page.keyboard.press("PageDown");
   await page.keyboard.press("PageDown");

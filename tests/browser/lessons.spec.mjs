@@ -2,6 +2,7 @@
 import { LessonPage } from "./pages/learn.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
 import { goToRoute } from "./support/navigation.mjs";
+import { playUntil } from "./support/playback.mjs";
 import { readRepoFile } from "./support/repo.mjs";
 import { checkScreens, VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -33,7 +34,7 @@ test("a wrong prediction gets the correct answer, the deciding event and its cau
   const lesson = await openLesson(page, "vote-on-disk/4");
   await expect(lesson.title).toContainText("Why votes must be persisted");
   await lesson.choices.filter({ hasText: "No new leader is elected" }).click();
-  await expect(lesson.feedback).toContainText(/Not quite\. N\d became leader .+ later/, { timeout: 60_000 });
+  await playUntil(page, () => expect(lesson.feedback).toContainText(/Not quite\. N\d became leader .+ later/));
   await expect(lesson.feedback).toContainText(/Deciding event: N\d receives N\d's vote/);
   await expect(lesson.correctChoice).toHaveCount(1);
   await lesson.causesToggle.click();
@@ -52,7 +53,7 @@ test("the first lesson shows only what it has taught, until free play starts", a
   await lesson.steps.nth(3).click();
   await expect(picture).toContainText("Follower");
   await lesson.choices.first().click();
-  await expect(lesson.feedback).toContainText("Not quite. The followers first have to notice", { timeout: 60_000 });
+  await playUntil(page, () => expect(lesson.feedback).toContainText("Not quite. The followers first have to notice"));
   await expect(lesson.correctChoice).toContainText("Sales stop for a moment");
   await expect(picture).not.toContainText(/term|token|timer|quorum/i);
 
