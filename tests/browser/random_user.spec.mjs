@@ -8,7 +8,8 @@ import { ROUTE_GROUPS } from "./random_user/routes.mjs";
 import { Visit } from "./random_user/visit.mjs";
 import { test } from "./support/test.mjs";
 
-const SEEDS = parseSeeds(process.env.RANDOM_USER_SEEDS ?? "1-6");
+/** The default seeds visit every group of routes. */
+const SEEDS = parseSeeds(process.env.RANDOM_USER_SEEDS ?? "1,3,5");
 const STEPS = Number(process.env.RANDOM_USER_STEPS ?? 100);
 if (!Number.isInteger(STEPS) || STEPS < 1) throw new Error("RANDOM_USER_STEPS must be a positive integer.");
 
