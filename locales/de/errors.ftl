@@ -282,7 +282,7 @@ error-algorithm-not-loaded = "{ $algorithm }" wurde noch nicht geladen
 
 error-initial-terms = muss Terms ab 1 enthalten, die nie kleiner werden
 error-initial-epochs = muss Epochen ab 1 enthalten, die nie kleiner werden
-error-initial-raft-field = unbekanntes Feld; ein Raft-Knoten kennt "term", "vote", "log" und "snapshot"
+error-initial-raft-field = unbekanntes Feld; ein Raft-Knoten speichert "term", "vote", "log" und "snapshot"
 error-initial-snapshot = muss [Index, Term] des letzten Eintrags im Snapshot sein, mit einem Index bis { $max }; das Log schließt daran an
 error-initial-controller-field = unbekanntes Feld; der Controller startet mit leerer Festplatte
 error-initial-broker-field = unbekanntes Feld; ein Broker kennt nur "log"

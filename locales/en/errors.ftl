@@ -282,7 +282,7 @@ error-algorithm-not-loaded = "{ $algorithm }" has not been loaded yet
 
 error-initial-terms = must list terms of 1 or greater in non-decreasing order
 error-initial-epochs = must list epochs of 1 or greater in non-decreasing order
-error-initial-raft-field = unknown field; a Raft node accepts "term", "vote", "log" and "snapshot"
+error-initial-raft-field = unknown field; a Raft node's disk holds "term", "vote", "log" and "snapshot"
 error-initial-snapshot = must be the [index, term] of the snapshot's last entry, with an index of at most { $max }; the log starts after that entry
 error-initial-controller-field = unknown field; the controller starts with an empty disk
 error-initial-broker-field = unknown field; a broker accepts only "log"

@@ -21,6 +21,14 @@ fn errors_include_the_path_and_line() {
 }
 
 #[test]
+fn a_disk_value_of_the_wrong_type_gets_the_fields_own_message() {
+    for (field, expected) in [("vote: N7", "must be a node from 1 to 3"), ("snapshot: 5", "[index, term]")] {
+        let messages = error_messages(&format!("algorithm: raft\nnodes: 3\ninitial: {{ 1: {{ {field} }} }}"));
+        assert!(messages[0].contains(expected), "{messages:?}");
+    }
+}
+
+#[test]
 fn a_real_name_for_the_coordination_service_suggests_its_server() {
     let error = |algorithm: &str, name: &str| {
         error_messages(&format!("{{algorithm: {algorithm}, script: [{{at: 1s, crash: {name}}}]}}")).remove(0)

@@ -53,7 +53,7 @@ impl protocol::Disk for Disk {
             "vote" => {
                 self.vote = match value {
                     DataValue::Null => None,
-                    value => Some(parse_node(value.as_number()?, topology)?),
+                    value => Some(parse_node(value, topology)?),
                 }
             }
             "log" => {
@@ -65,7 +65,7 @@ impl protocol::Disk for Disk {
             }
             "snapshot" => {
                 let invalid = || ValidationError::InitialSnapshot { max: MAX_SNAPSHOT_INDEX };
-                let [index, term] = value.as_numbers()?[..] else { return Err(invalid()) };
+                let [index, term] = value.as_numbers().map_err(|_| invalid())?[..] else { return Err(invalid()) };
                 let terms: Vec<u64> = self.log.entries().iter().map(|entry| entry.term).collect();
                 let is_in_range = term > 0 && (1..=MAX_SNAPSHOT_INDEX).contains(&index);
                 if !is_in_range || terms.first().is_some_and(|&first| first < term) {
@@ -131,7 +131,8 @@ fn replace_entries(log: &Log, terms: &[u64]) -> Result<Log, ValidationError> {
     Ok(replaced)
 }
 
-fn parse_node(number: u64, topology: Topology) -> Result<ProcessId, ValidationError> {
-    let node = u8::try_from(number).ok().map(ProcessId::Node).filter(|&node| topology.contains(node));
+fn parse_node(value: &DataValue, topology: Topology) -> Result<ProcessId, ValidationError> {
+    let number = value.as_number().ok().and_then(|number| u8::try_from(number).ok());
+    let node = number.map(ProcessId::Node).filter(|&node| topology.contains(node));
     node.ok_or(ValidationError::NodeOutOfRange { max: topology.nodes })
 }
