@@ -4,6 +4,7 @@ mod brief;
 mod cause_labels;
 mod caveats;
 mod diagnosis;
+mod diagnosis_evidence;
 mod diagnosis_text;
 mod event_causes;
 mod failed_connections;
