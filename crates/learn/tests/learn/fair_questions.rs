@@ -11,8 +11,10 @@ use conclave_test_support::{repo, sweep};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+const ALL_SEEDS: usize = 12;
+
 fn seed_count() -> usize {
-    sweep::size(1, 12)
+    sweep::size(1, ALL_SEEDS)
 }
 
 fn situations() -> Vec<Situation> {
@@ -215,8 +217,11 @@ mod long {
             let smallest_other = others.filter_map(printed_number).min();
             printed_number(answer).zip(smallest_other).is_some_and(|(own, other)| own < other)
         };
-        for same in QUESTIONS.chunks(seed_count()) {
-            assert!(!same.iter().all(is_smallest), "{}", same[0].id);
+        let situations = situations();
+        for id in situations.iter().flat_map(Situation::question_ids) {
+            // With a sample of one seed, the answer may be the smallest number by chance.
+            let mut variants = (0..ALL_SEEDS as u64).filter_map(|seed| regenerate(&situations, &id, seed));
+            assert!(variants.any(|each| !is_smallest(&each)), "{id}");
         }
     }
 }
