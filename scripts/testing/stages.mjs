@@ -21,7 +21,16 @@ const UNOPTIMIZED = ["--config", "profile.dev.package.conclave-engine.opt-level=
 /** Chromium without its user interface takes a fifth less CPU time. */
 const HEADLESS_SHELL = { CHROMIUM: process.env.CHROMIUM || findProgram("chromium-headless-shell") };
 
-const clippy = (/** @type {string[]} */ ...args) => ["cargo", "clippy", "--locked", ...args, "--", "-Dwarnings"];
+/** Clippy yields to the release build, which runs beside it and delays the browser tests. */
+const clippy = (/** @type {string[]} */ ...args) => [
+  "nice",
+  "cargo",
+  "clippy",
+  "--locked",
+  ...args,
+  "--",
+  "-Dwarnings",
+];
 const cargoTest = (/** @type {string[]} */ ...args) => ["cargo", "test", "--locked", "--no-fail-fast", ...args];
 const nodeTest = (/** @type {string[]} */ ...files) => ["node", "--test", "--test-reporter=spec", ...files];
 const playwright = (/** @type {string[]} */ ...args) => ["playwright", "test", "--config=tests", ...args];
