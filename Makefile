@@ -1,6 +1,6 @@
 # make serve          Build the web app, serve it at http://127.0.0.1:8080/ and rebuild on changes. PORT=9000 sets the port.
 # make test           Run the script tests, the quick native tests and the main user journeys in Chromium.
-# make test FULL=1    Also run the lints, the slow native tests, the release build, all browser tests, raft-rs and WASI, as CI does.
+# make test FULL=1    Also run the lints, the slow native tests, the release build, all browser tests, raft-rs and WASI.
 # make test-packaging Test cargo install, Trunk, the real site generators, and make serve and make test as a new user.
 # make test-release   Run every stage that a plain `make test` leaves out.
 # make check          Run the lints and the native tests. `scripts/test.sh --help` lists all stages.

@@ -13,7 +13,7 @@ permissions:
 jobs:
   test:
     runs-on: ${{ inputs.os || 'ubuntu-24.04' }}
-    timeout-minutes: 90
+    timeout-minutes: 120
     env:
       CARGO_INCREMENTAL: 0
     steps:

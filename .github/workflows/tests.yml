@@ -10,7 +10,7 @@ permissions:
 jobs:
   ci:
     uses: ./.github/workflows/test-job.yml
-    with: { name: ci, command: .ci/run }
+    with: { name: ci, command: .ci/run --all }
   packaging:
     uses: ./.github/workflows/test-job.yml
     with: { name: packaging, command: make test-packaging }

@@ -11,12 +11,14 @@ ${STAGES.map(({ name, tier, description }) => `  ${name.padEnd(15)}${tier.padEnd
 
 Options:
   --after-quick    leave out the quick stages, because make test has just passed
+  --skip-long      leave out the long stage and its build
   --require-tools  fail a stage whose tool is missing, instead of skipping it
   --list           print the selected stages without running them
 
 Set CHROMIUM=PATH to choose the browser. To run single browser tests after make build: npx playwright test -c tests --project=app NAME`;
 
-const OPTIONS = ["--after-quick", "--require-tools", "--list"];
+const OPTIONS = ["--after-quick", "--skip-long", "--require-tools", "--list"];
+const LONG_STAGES = ["long-build", "long"];
 
 const args = process.argv.slice(2);
 if (args.includes("--help") || args.includes("-h")) {
@@ -29,6 +31,7 @@ let stages;
 try {
   stages = selectStages(STAGES, names.length > 0 ? names : ["--quick"]);
   if (args.includes("--after-quick")) stages = stages.filter(({ tier }) => tier !== "quick");
+  if (args.includes("--skip-long")) stages = stages.filter(({ name }) => !LONG_STAGES.includes(name));
   if (stages.length === 0) throw new Error("No stage is left to run.");
 } catch (error) {
   console.error(`${error instanceof Error ? error.message : error}\n\n${USAGE}`);

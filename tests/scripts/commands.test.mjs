@@ -25,13 +25,35 @@ function run(t, command, standIns) {
   return spawnSync(command, { cwd, env, shell: true, encoding: "utf8" });
 }
 
+const linesOf = (t, command) => run(t, command, LIST_STAGES).stdout.trim().split("\n");
+const stagesIn = (wanted) => STAGES.filter(({ tier }) => tier === wanted).map(({ name }) => name);
+const FULL_SUITE = [...stagesIn("quick"), ...stagesIn("full")];
+const LONG = ["long-build", "long"];
+const BEFORE_LONG = FULL_SUITE.filter((name) => !LONG.includes(name));
+/** Bash starts counting from this variable. */
+const AFTER_AN_HOUR = "env SECONDS=3600";
+
 test("CI and FULL=1 run the stages of make test, and then each remaining stage once", (t) => {
-  const stagesOf = (command) => run(t, command, LIST_STAGES).stdout.trim().split("\n");
-  const quick = stagesOf("make test");
+  const quick = linesOf(t, "make test");
   assert.ok(quick.includes("journeys") && quick.includes("dev-build"));
-  const all = [...quick, ...STAGES.filter(({ tier }) => tier === "full").map(({ name }) => name)];
-  assert.deepEqual(stagesOf(".ci/run"), all);
-  assert.deepEqual(stagesOf("make test FULL=1"), all);
+  assert.deepEqual(quick, stagesIn("quick"));
+  assert.deepEqual(linesOf(t, ".ci/run"), [...BEFORE_LONG, ...LONG]);
+  assert.deepEqual(linesOf(t, "make test FULL=1"), FULL_SUITE);
+});
+
+test("on a slow machine, CI skips only the long stage and says so, unless it is asked for all stages", (t) => {
+  const lines = linesOf(t, `${AFTER_AN_HOUR} .ci/run`);
+  assert.match(lines.pop(), /^SKIPPED: the long stage/);
+  assert.deepEqual(lines, BEFORE_LONG);
+  assert.deepEqual(linesOf(t, `${AFTER_AN_HOUR} .ci/run --all`), [...BEFORE_LONG, ...LONG]);
+  assert.equal(run(t, ".ci/run --al", LIST_STAGES).status, 2);
+});
+
+test("CI fails if a later stage fails", (t) => {
+  for (const failing of ["--full", "long"]) {
+    const standIns = { ...LIST_STAGES, "scripts/test.sh": `[ "$1" != ${failing} ]` };
+    assert.equal(run(t, ".ci/run", standIns).status, 1, failing);
+  }
 });
 
 test("CI calls the README's test command, and fails if it fails", (t) => {

@@ -26,7 +26,7 @@ test("Pages waits only for make test, and for the journeys on the build that it 
 test("a release waits for the full suite and the packaging tests", () => {
   const { ci, packaging, pack } = read("workflows/packages.yml").jobs;
   assert.deepEqual(pack.needs, ["ci", "packaging"]);
-  assert.deepEqual(ci, testJob("ci", ".ci/run"));
+  assert.deepEqual(ci, testJob("ci", ".ci/run --all"));
   assert.deepEqual(packaging, testJob("packaging", "make test-packaging"));
   assert.equal(toolchainOf(pack), undefined);
 });
@@ -41,6 +41,6 @@ test("the full suite and the other jobs run on main and on pull requests", () =>
   const { on, jobs } = read("workflows/tests.yml");
   assert.ok("pull_request" in on);
   assert.deepEqual(on.push.branches, ["main"]);
-  assert.deepEqual(jobs.ci, testJob("ci", ".ci/run"));
+  assert.deepEqual(jobs.ci, testJob("ci", ".ci/run --all"));
   for (const name of ["packaging", "macos", "stable-rust", "oldest-node"]) assert.equal(jobs[name].if, undefined, name);
 });
