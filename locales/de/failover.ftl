@@ -84,12 +84,16 @@ failover-problem-forced = { $leader } war gesund, aber das löste eine Wahl aus.
 failover-problem-joined = { $leader } war gesund, aber { $node } forderte ihn heraus.
 failover-problem-returned = { $node } hatte inzwischen einen Timeout und forderte { $leader } nach der Rückkehr heraus.
 # $why is one of the silences below.
-failover-problem-unheard = { $node } hörte nichts mehr von { $leader }, denn { $why }.
+failover-problem-unheard = { $node } hörte nicht rechtzeitig von { $leader }, denn { $why }.
 failover-problem-unanswered = { $leader } bekam nicht rechtzeitig Antwort, denn { $why }.
 failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
 failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
 failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
-failover-gave-up = Er trat { $time } später von selbst zurück.
+failover-gave-up =
+    { $service ->
+        [database] Er begann { $time } später, sich selbst herabzustufen.
+       *[other] Er trat { $time } später von selbst zurück.
+    }
 failover-silence-cut = eine Verbindung war getrennt
 failover-silence-stopped = { $node } lief nicht
 failover-silence-lost =
@@ -99,10 +103,14 @@ failover-silence-lost =
     }
 failover-silence-retransmitted = verlorene Pakete mussten neu gesendet werden
 failover-silence-late = die nächste Nachricht kam zu spät
+failover-silence-delayed = das Netzwerk verzögerte die Nachrichten
+failover-silence-disk = { $node } wartete auf seine Festplatte
+failover-silence-clock = die Uhr von { $node } ging falsch
 
 ## Who noticed
 
 failover-noticed = { $node } bemerkte es nach { $time }
+failover-noticed-silence = Timeout bei { $node } nach { $time } Stille
 failover-went-first = { $node } begann nach { $time }
 failover-reacted = { $node } reagierte zuerst
 failover-continued = { $node } setzte die vorige Wahl fort
@@ -111,7 +119,7 @@ failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hö
 failover-means-timeout =
     { $has_connection ->
         [true] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
-       *[false] Sein Timer lief ab, gerechnet ab dem letzten Heartbeat, der ihn erreichte.
+       *[false] Sein Timer lief ab, bevor ein weiterer Heartbeat ankam.
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
@@ -220,8 +228,8 @@ failover-defeat-stale-log =
         [true] in einem älteren Term endet
        *[false] kürzer ist
     }
-failover-defeat-outvoted = ein Rivale hatte die Stimmen schon vor { $nodes } geholt
-failover-defeat-split = { $rivals } teilten sich die Stimmen, sodass niemand { $needed } bekam
+failover-defeat-outvoted = für { $nodes } reichte es{ $in_term } nicht, weil zu viele Stimmen an Rivalen gingen
+failover-defeat-split = { $rivals } teilten sich{ $in_term } die Stimmen, sodass niemand { $needed } bekam
 failover-defeat-preempted = { $node } wurde überholt ({ $term_word } zu niedrig)
 failover-defeat-refused = { $node } bekam von { $voters } eine Absage: { $reason }
 failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
@@ -316,6 +324,11 @@ failover-obstacle-bypassed =
         [true] der Ring übersprang { $node } an einer getrennten Verbindung, und die höchste ID kam nie zurück
        *[false] der Ring überspringt { $node } an einer getrennten Verbindung, und die höchste ID kommt nie zurück
     }
+failover-obstacle-circling =
+    { $past ->
+        [true] die ID von { $node } kreiste weiter im Ring: Nur { $node } konnte
+       *[false] die ID von { $node } kreist weiter im Ring: Nur { $node } kann
+    } ihre Runde beenden
 
 ## Who won
 
@@ -387,6 +400,7 @@ failover-passed-over =
        *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
     }
 failover-absent-divided = kein anderer Knoten hätte gewinnen können
+failover-winner-returned = { $node } konnte wieder teilnehmen
 failover-absent =
     { $choice ->
         [first_in_sync] Nicht mehr auf dieser Liste: { $nodes }.
@@ -504,5 +518,5 @@ failover-phase =
        *[detection] Noch unbemerkt
     }
 failover-lingering = { $node } hält sich noch für den Leader
-failover-lingering-short = { $node }, veraltet
+failover-lingering-short = auch { $node }
 failover-not-to-scale = ohne Maßstab

@@ -84,12 +84,16 @@ failover-problem-forced = { $leader } was healthy, but that started an election.
 failover-problem-joined = { $leader } was healthy, but { $node } challenged it.
 failover-problem-returned = { $node } had timed out meanwhile, and came back to challenge { $leader }.
 # $why is one of the silences below.
-failover-problem-unheard = { $node } stopped hearing from { $leader }, because { $why }.
+failover-problem-unheard = { $node } didn't hear from { $leader } in time, because { $why }.
 failover-problem-unanswered = { $leader } got no answer in time, because { $why }.
 failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
 failover-problem-unknown = { $leader } was running and connected at the time.
 failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
-failover-gave-up = It stepped down on its own { $time } later.
+failover-gave-up =
+    { $service ->
+        [database] It began to demote itself { $time } later.
+       *[other] It stepped down on its own { $time } later.
+    }
 failover-silence-cut = a link was cut
 failover-silence-stopped = { $node } wasn't running
 failover-silence-lost =
@@ -99,10 +103,14 @@ failover-silence-lost =
     }
 failover-silence-retransmitted = lost packets had to be resent
 failover-silence-late = the next message came too late
+failover-silence-delayed = the network delayed the messages
+failover-silence-disk = { $node } was waiting for its disk
+failover-silence-clock = { $node }'s clock ran at the wrong rate
 
 ## Who noticed
 
 failover-noticed = { $node } noticed after { $time }
+failover-noticed-silence = { $node } timed out after { $time } of silence
 failover-went-first = { $node } acted after { $time }
 failover-reacted = { $node } reacted first
 failover-continued = { $node } continued the previous election
@@ -111,7 +119,7 @@ failover-means-first-timeout = Its timer ran out before it heard from a leader.
 failover-means-timeout =
     { $has_connection ->
         [true] The connection stayed open but silent, until its timer ran out.
-       *[false] Its timer ran out, counting from the last heartbeat that reached it.
+       *[false] Its timer ran out before another heartbeat arrived.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
@@ -140,7 +148,7 @@ failover-countdown =
        *[other] heartbeat
     } { $is_earlier ->
         [true] was seen { $time } before
-       *[false] didn't reach { $node } until { $time } after
+       *[false] reached { $node } { $time } after
     } the fault.
 failover-countdown-restarted = the countdown started over { $time } into the failover
 failover-means-vacant =
@@ -220,8 +228,8 @@ failover-defeat-stale-log =
         [true] ends in an older term
        *[false] is shorter
     }
-failover-defeat-outvoted = { $nodes } asked too, but a rival had already taken the votes
-failover-defeat-split = { $rivals } split the vote, so no candidate got { $needed }
+failover-defeat-outvoted = { $nodes } fell short{ $in_term }, because too many votes went to rivals
+failover-defeat-split = { $rivals } split the vote{ $in_term }, so no candidate got { $needed }
 failover-defeat-preempted = a higher { $term_word } overtook { $node }'s
 failover-defeat-refused = { $voters } refused { $node }: { $reason }
 failover-defeat-unfinished = { $node } gave up waiting for a result
@@ -316,6 +324,11 @@ failover-obstacle-bypassed =
         [true] the ring skipped { $node } at a cut link, and the highest ID never completed its round
        *[false] the ring skips { $node } at a cut link, and the highest ID never completes its round
     }
+failover-obstacle-circling =
+    { $past ->
+        [true] { $node }'s ID kept circling the ring: only { $node } could
+       *[false] { $node }'s ID keeps circling the ring: only { $node } can
+    } end its round
 
 ## Who won
 
@@ -387,6 +400,7 @@ failover-passed-over =
        *[unreachable] { $node } had more data but didn't answer.
     }
 failover-absent-divided = no other node could have won
+failover-winner-returned = { $node } could take part again
 failover-absent =
     { $choice ->
         [first_in_sync] { $nodes } had dropped off that list.
@@ -458,7 +472,7 @@ failover-cost-lingers =
         [rejected] { $leader } is rejected by { $nodes }, but steps down only if a majority rejects it.
        *[powerless] { $leader } still thinks it leads, but can't commit.
     }
-failover-cost-lingered = { $leader } stepped down { $time } later: { $reason }.
+failover-cost-lingered = { $leader } stepped down { $time } after that win: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
 failover-cost-other-winners = { $nodes } each claimed the win
 failover-cost-late-outage = The cluster was leaderless for { $time } after the old leader stopped.
@@ -504,5 +518,5 @@ failover-phase =
        *[detection] Not noticed yet
     }
 failover-lingering = { $node } still thinks it leads
-failover-lingering-short = { $node }, stale
+failover-lingering-short = also { $node }
 failover-not-to-scale = not to scale

@@ -3,6 +3,7 @@
 //! machine cannot fail it.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "a bench reads the clock and prints")]
 
+use conclave_engine::accounts::Explained;
 use conclave_engine::protocols::raft::{Raft, Settings};
 use conclave_engine::sim::{Fault, Initiator, MILLISECOND, SECOND, Simulation, Target, World, WorldConfig};
 use std::hint::black_box;
@@ -27,7 +28,7 @@ fn overhead_percent(without: f64, with: f64) -> f64 {
 fn new_world(history: bool, invariants: bool) -> World<Raft> {
     let mut config = WorldConfig::<Raft>::new(5, 7, Settings::paper());
     config.network.latency = (10 * MILLISECOND, 20 * MILLISECOND);
-    let mut world = World::new(config);
+    let mut world = World::new(config).with_reader(Raft::accounts);
     if history {
         world.enable_history(conclave_engine::sim::DEFAULT_CAPACITY);
     }

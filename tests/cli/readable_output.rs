@@ -219,3 +219,18 @@ fn run_text_ends_with_the_working_leader_while_a_candidate_is_ignored() {
     let ending = text.lines().find(|line| line.contains("At the end:")).expect("an outcome");
     assert!(ending.contains("is the leader in term 1"), "{text}");
 }
+
+#[test]
+fn run_text_names_the_server_that_refuses_a_promotion() {
+    let cluster = "algorithm: raft, nodes: 3, settings: {preset: etcd, members: 2, learners: 1}, first_leader: 1";
+    let script = "{at: 10s, crash: 2}, {at: 15s, promote: 3, by: 1}";
+    let text = run_text(&format!("{{{cluster}, until: 16s, script: [{script}]}}"));
+    assert!(text.contains("no effect on N1: it is not the leader"), "{text}");
+}
+
+#[test]
+fn run_text_lists_every_follower_of_a_new_coordinator() {
+    let script = "{at: 2s, crash: 6}, {after: 30ms, timeout_now: 3}";
+    let text = run_text(&format!("{{algorithm: bully, nodes: 6, until: 3s, script: [{script}]}}"));
+    assert!(text.contains("N1, N2, N3 and N4 start following N5"), "{text}");
+}

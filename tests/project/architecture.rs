@@ -27,7 +27,7 @@ const CRATES: &[&str] = &[
 ];
 
 /// Each module of the engine may use only the modules listed before it.
-const ENGINE_LAYERS: &[&str] = &["sim", "protocols", "scenarios", "playback", "lab", "search"];
+const ENGINE_LAYERS: &[&str] = &["sim", "protocols", "accounts", "scenarios", "playback", "lab", "search"];
 
 /// Each layer of the web app may use only the layers listed before it.
 const UI_LAYERS: &[&str] = &["browser", "widgets", "session", "features", "pages", "app"];
@@ -179,8 +179,15 @@ fn only_the_worker_pool_starts_workers() {
 }
 
 #[test]
+fn nothing_that_decides_a_run_reads_its_accounts() {
+    let layers = ["sim", "protocols", "scenarios"];
+    let files = layers.iter().flat_map(|layer| rust_files(format!("crates/engine/src/{layer}"))).collect();
+    assert_none(&find_lines(files, |line| line.contains(".accounts()")), "an explanation could change a run");
+}
+
+#[test]
 fn the_engine_has_no_floats_clocks_or_hash_maps() {
-    let layers = ["sim", "protocols", "scenarios", "playback"];
+    let layers = ["sim", "protocols", "accounts", "scenarios", "playback"];
     let forbidden = ["f32", "f64", "HashMap", "HashSet", "Instant::now", "SystemTime", "std::env", "std::fs"];
     let files = layers.iter().flat_map(|layer| rust_files(format!("crates/engine/src/{layer}"))).collect();
     let is_nondeterministic = |line: &str| {
@@ -227,6 +234,7 @@ const AMBIGUOUS_IDS: &[&str] = &[
 
 /// Paths that may refer to a specific protocol, or to a real system with the same name.
 const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
+    "crates/engine/src/accounts/algorithms",
     "crates/custom/src",
     "crates/engine/src/protocols",
     "crates/engine/src/scenarios/builtin",

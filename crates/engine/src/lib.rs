@@ -8,6 +8,7 @@
 //! |---|---|---|
 //! | The state of a node now | `sim.node(id)`, `sim.nodes()` | [`Node`](sim::Node) |
 //! | What has happened: leaders, outages, elections and writes | `sim.facts()` | [`Facts`](sim::facts::Facts) |
+//! | Why each leader was lost | `sim.accounts()` | [`Accounts`](accounts::Accounts) |
 //! | What is on the network | `sim.messages_in_flight()`, `sim.network()` | [`Flight`](sim::Flight), [`Network`](sim::Network) |
 //! | The latest events, and the injected faults | `sim.history()` | [`History`](sim::History) |
 //!
@@ -37,8 +38,9 @@
 //!
 //! # Layers
 //!
-//! Each module depends only on those before it: `sim`, `protocols`, `scenarios`, `playback`, then `lab` and `search`.
+//! Each module depends only on those before it: `sim`, `protocols`, `accounts`, `scenarios`, `playback`, then `lab` and `search`.
 
+pub mod accounts;
 pub mod lab;
 pub mod playback;
 pub mod protocols;

@@ -1,8 +1,8 @@
 //! Suggests what the user should try next in a run. The web app offers the suggestion as its primary button.
 
 use crate::stale_write::holds_stale_write;
+use conclave_engine::accounts::failover::Obstacle;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::facts::failovers::Obstacle;
 use conclave_engine::sim::{Fault, Flight, ProcessId, ResumeOrder, Simulation, Target, WorkerStage, WriteOutcome};
 use conclave_text::headline::{is_isolated_candidate, reachable_voters};
 
@@ -63,7 +63,7 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
     let leader = sim.leader();
     let was_tried = |predicate: fn(&Fault) -> bool| sim.history().actions.iter().any(|action| predicate(&action.fault));
     let has_workload = sim.has_workload() && !sim.has_system();
-    let obstacle = sim.facts().latest_failover().and_then(|it| Some(it.current_stall()?.obstacle));
+    let obstacle = sim.accounts().latest_failover().and_then(|it| Some(it.current_stall()?.obstacle));
     let is_recovering = sim.history().actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
         && voters_up < voters.len()
         && obstacle.is_some();
@@ -98,7 +98,7 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
             false => Suggestion::Watch,
         },
         None => Suggestion::Watch,
-        Some(_) if sim.facts().latest_failover().is_some_and(|it| it.win.is_none()) => Suggestion::Watch,
+        Some(_) if sim.accounts().latest_failover().is_some_and(|it| it.win.is_none()) => Suggestion::Watch,
         Some(_) if !has_workload && !was_tried(|fault| matches!(fault, Fault::Crash(_))) => Suggestion::Crash,
         Some(_) if !has_workload && !was_partitioned(sim) => Suggestion::Partition,
         Some(_) if sim.has_system() => Suggestion::Watch,

@@ -100,9 +100,9 @@ pub fn replay(original: &Recording, timeout: &Timeout, loss: u32) -> Option<Repl
             let position = stand_ins.iter().position(|&node| node == new)?;
             stand_ins.swap(before.sim().topology().slot(old), position);
         }
-        let failovers = before.sim().facts().failovers().len();
+        let failovers = before.sim().accounts().failovers().len();
         before.apply_action(action.fault.clone());
-        if from == 0 || before.sim().facts().failovers().len() > failovers {
+        if from == 0 || before.sim().accounts().failovers().len() > failovers {
             from = after.now().saturating_sub(timeout.range.0 / 4);
         }
         match action.fault {
@@ -119,7 +119,7 @@ pub fn replay(original: &Recording, timeout: &Timeout, loss: u32) -> Option<Repl
 }
 
 fn settled_leader(sim: &dyn Simulation) -> Option<ProcessId> {
-    sim.facts().latest_failover().filter(|failover| failover.ended.is_some())?.winner()
+    sim.accounts().latest_failover().filter(|failover| failover.ended.is_some())?.winner()
 }
 
 fn wait_for_leader(player: &mut Player, timeout: &Timeout) -> Option<ProcessId> {
@@ -129,7 +129,7 @@ fn wait_for_leader(player: &mut Player, timeout: &Timeout) -> Option<ProcessId> 
             settled_leader(sim).is_some() || sim.step_count() > last_step
         });
         // The other followers have yet to hear of the leader.
-        player.advance_until(timeout.range.0 / 2, &|sim| sim.facts().challenger().is_some());
+        player.advance_until(timeout.range.0 / 2, &|sim| sim.accounts().challenger().is_some());
     }
     settled_leader(player.sim())
 }

@@ -2,6 +2,7 @@
 //! leader, and higher terms win. It is not a real election algorithm and can violate its own invariant.
 
 use crate::cluster::ms;
+use conclave_engine::accounts::Explained;
 use conclave_engine::scenarios::algorithm_registry::{Algorithm, Registration};
 use conclave_engine::settings_table;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
@@ -202,6 +203,8 @@ impl Toy {
         self.reset_election_timer(fx);
     }
 }
+
+impl Explained for Toy {}
 
 impl Protocol for Toy {
     type Settings = ToySettings;

@@ -2,7 +2,7 @@
 
 use crate::formatting::{format_number, format_rounded, rounding_unit};
 use crate::t;
-use conclave_engine::sim::facts::failovers::Failover;
+use conclave_engine::accounts::failover::Failover;
 use conclave_engine::sim::facts::{ChargeFate, RequestFate};
 use conclave_engine::sim::{AppOutage, Job, Repeat, Routing, Safeguard, Simulation};
 use std::sync::OnceLock;
@@ -33,7 +33,7 @@ pub(crate) fn cost(sim: &dyn Simulation, failover: &Failover) -> SystemCost {
 
 fn describe_cost(sim: &dyn Simulation, failover: &Failover) -> SystemCost {
     let facts = sim.facts();
-    let next = facts.failovers().iter().find(|other| other.began > failover.began);
+    let next = sim.accounts().failovers().iter().find(|other| other.began > failover.began);
     let aftermath = failover.began.at..next.map_or(u64::MAX, |next| next.began.at);
     let Some(app) = facts.app() else {
         // The store itself reports a repeated write.

@@ -1,7 +1,7 @@
 //! The rows that tell the current failover, and the bar that shows where its time went.
 
 use crate::ui::session::Session;
-use conclave_engine::sim::facts::failovers::Mark;
+use conclave_engine::sim::journal::Mark;
 use conclave_render::model::escape_xml;
 use conclave_text::failover::{Row, RowKind, TimeSpent};
 use conclave_text::t;

@@ -8,6 +8,7 @@ use crate::failure::Failure;
 use crate::outcome::{Effect, Outcome, ScriptRole, Status};
 use crate::script::Script;
 use crate::shared_text::SharedText;
+use conclave_engine::accounts::Explained;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState, Term};
 use conclave_engine::sim::protocol::Protocol;
 use conclave_engine::sim::{AdminCommand, Effects, NodeSet, Note, ProcessId, Reason};
@@ -86,6 +87,8 @@ fn add_note(note: Note, text: &SharedText, fx: &mut Effects<'_, CustomNode>) {
     fx.settings.texts.add(text);
     fx.note(note);
 }
+
+impl Explained for CustomNode {}
 
 impl Protocol for CustomNode {
     type Settings = CustomSettings;

@@ -1,7 +1,7 @@
 //! Custom code gets the same account of a failover as the built-in algorithms.
 
 use crate::run;
-use conclave_engine::sim::facts::failovers::{Choice, Problem};
+use conclave_engine::accounts::failover::{Choice, Problem};
 use conclave_engine::sim::{Fault, Initiator, SECOND, Target};
 
 const RAFT: &str = include_str!("../../../../crates/custom/samples/raft.js");
@@ -16,9 +16,9 @@ fn a_crash_is_told_whether_or_not_the_followers_report_their_leader() {
         sim.inject(Initiator::User, &Fault::Crash(Target::Leader));
         while sim.now() < 3 * SECOND {
             sim.step();
-            assert_eq!(sim.facts().latest_failover().unwrap().defeats().count(), 0, "at {}", sim.now());
+            assert_eq!(sim.accounts().latest_failover().unwrap().defeats().count(), 0, "at {}", sim.now());
         }
-        let [_, failover] = sim.facts().failovers() else { panic!("{:?}", sim.facts().failovers()) };
+        let [_, failover] = sim.accounts().failovers() else { panic!("{:?}", sim.accounts().failovers()) };
         assert_eq!(
             (failover.previous, failover.cause.problem, failover.winner()),
             (old, Problem::Crashed, sim.leader())

@@ -4,7 +4,7 @@ use super::captions::Cue;
 use super::placeholders::Placeholder;
 use crate::scenarios::{Condition, ScriptLine, Trigger};
 use crate::sim::facts::Transition;
-use crate::sim::facts::failovers::Mark;
+use crate::sim::journal::Mark;
 use crate::sim::{EventId, Micros, Simulation, StreamKind, process_stream};
 
 /// The lines of the script, or the captions that follow one press of the button.

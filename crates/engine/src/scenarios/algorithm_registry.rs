@@ -4,6 +4,7 @@
 //! it, `Algorithm::is_loaded` is false and its scenarios fail to open.
 
 use super::scenario::{Scenario, ScenarioError};
+use crate::accounts::Explained;
 use crate::protocols::SHORT_IDS;
 use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::{Disk, Protocol, ProtocolSettings};
@@ -70,7 +71,7 @@ struct ProtocolVtable {
 }
 
 impl ProtocolVtable {
-    fn new<P: Protocol>() -> ProtocolVtable {
+    fn new<P: Explained>() -> ProtocolVtable {
         ProtocolVtable {
             fields: P::Settings::FIELDS,
             switches: P::Settings::SWITCHES,
@@ -86,13 +87,13 @@ impl ProtocolVtable {
             has_tokens: |scenario| resolve_settings::<P>(scenario).is_ok_and(|settings| settings.has_fencing_tokens()),
             app_routing: |scenario| resolve_settings::<P>(scenario).ok()?.app_routing(),
             config_warning: |scenario| world_config::<P>(scenario).ok().and_then(|config| config_warning(&config)),
-            open: |scenario| Ok(Box::new(World::<P>::new(world_config(scenario)?))),
+            open: |scenario| Ok(Box::new(World::<P>::new(world_config(scenario)?).with_reader(P::accounts))),
         }
     }
 }
 
 impl Registration {
-    pub const fn new<P: Protocol>(id: &'static str, key: u8) -> Registration {
+    pub const fn new<P: Explained>(id: &'static str, key: u8) -> Registration {
         // The unit tests open no scenario, and would take five times as long to compile with the protocols.
         let is_linked = !cfg!(test) && (key == DEFAULT_KEY || cfg!(not(feature = "split")));
         let init: Option<fn() -> ProtocolVtable> = if is_linked { Some(ProtocolVtable::new::<P>) } else { None };
@@ -152,7 +153,7 @@ impl Algorithm {
     }
 
     /// Makes a script runnable, with `P` as the protocol that executes it and the message kinds that it declares.
-    pub fn register_script<P: Protocol>(self, message_kinds: &'static [MessageKind]) {
+    pub fn register_script<P: Explained>(self, message_kinds: &'static [MessageKind]) {
         self.0.vtable.get_or_init(|| ProtocolVtable { message_kinds, ..ProtocolVtable::new::<P>() });
     }
 
@@ -376,7 +377,7 @@ fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, Scen
 }
 
 /// Registers `P` as the lazily loaded implementation of algorithm `id`. Its code is linked into the calling wasm chunk.
-pub fn register<P: Protocol>(id: &str) {
+pub fn register<P: Explained>(id: &str) {
     if let Some(Algorithm(registration)) = Algorithm::by_id(id) {
         registration.vtable.get_or_init(ProtocolVtable::new::<P>);
     }

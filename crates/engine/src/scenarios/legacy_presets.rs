@@ -4,6 +4,7 @@
 //! to `LEGACY_VALUES`.
 
 use super::scenario::Scenario;
+use crate::sim::facts::TransitionKind;
 use crate::sim::{ProcessId, SECOND, Simulation, Value, disabled_rule_ids, field_by_id};
 
 struct LegacyValue {
@@ -168,7 +169,12 @@ impl Scenario {
 }
 
 /// Whether `run` uses behavior that has changed since `revision` and that no setting restores.
-pub fn may_differ_from_revision(run: &dyn Simulation, revision: u32) -> bool {
+pub fn may_differ_from_revision(scenario: &Scenario, run: &dyn Simulation, revision: u32) -> bool {
+    // Through revision 16, `detected` could follow another node's doubt about a healthy leader.
+    let awaits_detection = scenario.script.iter().any(|it| it.trigger.transition() == Some(TransitionKind::Detected));
+    if revision <= 16 && awaits_detection && run.facts().has_watched_healthy_leader_fall() {
+        return true;
+    }
     // Through revision 10, Raft's PreVote checked the candidate's log even if the rule was disabled.
     let skips_log_check = disabled_rule_ids(run.switches(), run.disabled_rules())
         .any(|rule| ["no_log_check", "compare_length_only"].contains(&rule));

@@ -2,7 +2,7 @@
 
 use super::condition::Condition;
 use super::script::{Entry, Trigger};
-use crate::sim::facts::failovers::Mark;
+use crate::sim::journal::Mark;
 use crate::sim::{Changes, Initiator, Micros, Simulation, StreamKind, process_stream};
 use std::sync::Arc;
 

@@ -1,10 +1,11 @@
 //! A bounded log of a run's events. The player recomputes evicted events from a checkpoint on demand.
 
-use super::ProcessId;
 use super::event::{Event, EventId, EventKind, MessageRef};
+use super::faults::descriptions::FieldRef;
 use super::faults::{Fault, Initiator};
 use super::rule::{Reason, Rule};
 use super::time::Micros;
+use super::{MessageSelector, ProcessId, Simulation, Target};
 use std::collections::VecDeque;
 
 /// Default number of events that a history retains.
@@ -24,6 +25,30 @@ impl Action {
     /// Whether the action was applied to `process`, alone or as part of its region.
     pub fn applies_to(&self, process: ProcessId) -> bool {
         self.target == Some(process) || self.fault.target().is_some_and(|target| target.is_region_of(process))
+    }
+
+    /// Replaces the roles that `target` doesn't cover, such as a link's far end, with the nodes that hold them now.
+    pub(super) fn with_roles_resolved(&self, sim: &dyn Simulation) -> Action {
+        let resolve = |target: &mut Target| *target = sim.resolve(*target).map_or(*target, Target::Process);
+        let mut action = self.clone();
+        for field in action.fault.describe().fields {
+            match field.value {
+                FieldRef::Endpoints(from, to, _) => {
+                    resolve(to);
+                    if sim.resolve(*from) != sim.resolve(*to) {
+                        resolve(from);
+                    }
+                }
+                FieldRef::Successor(Some(to)) => resolve(to),
+                FieldRef::Groups(groups) => groups.iter_mut().flatten().for_each(resolve),
+                FieldRef::Messages(
+                    MessageSelector::Matching { from, to, .. } | MessageSelector::All { from, to, .. },
+                    _,
+                ) => from.iter_mut().chain(to).for_each(resolve),
+                _ => {}
+            }
+        }
+        action
     }
 }
 

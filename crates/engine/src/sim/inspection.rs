@@ -1,7 +1,7 @@
 //! The state that a process exposes for rendering and for the inspector. Text is referenced by catalog ID.
 
 use super::cluster::term_and_role::{RoleState, Term};
-use super::facts::failovers::FailoverRules;
+use super::journal::FailoverRules;
 use super::legend::{self, LegendItem};
 use super::protocol::Protocol;
 use super::time::Micros;
@@ -28,7 +28,7 @@ pub trait Inspect<P: Protocol = Self> {
 
     /// How the protocol detects a lost leader and chooses the next one.
     fn failover_rules(_settings: &P::Settings) -> FailoverRules {
-        FailoverRules::default()
+        FailoverRules::new(super::SECOND, &["election_timeout"], false)
     }
 
     /// The symbols that the stage's legend explains: those that a failover shows most, and at most seven.

@@ -71,6 +71,8 @@ pub(crate) struct Kernel {
     pub queue: EventQueue,
     pub timers: Timers,
     pub network: Network,
+    /// The longest one-way latency before any action.
+    pub(super) usual_latency: Micros,
     pub pauses: PauseConfig,
     pub runtimes: Vec<ProcessRuntime>,
     pub statuses: Vec<Status>,
@@ -130,6 +132,7 @@ impl Kernel {
             queue: EventQueue::default(),
             timers: Timers::default(),
             network: Network::new(topology, network, seed),
+            usual_latency: network.latency.1,
             pauses,
             runtimes: Vec::new(),
             statuses: Vec::new(),

@@ -19,6 +19,7 @@ pub mod faults;
 mod fencing;
 mod history;
 mod inspection;
+pub mod journal;
 mod kernel;
 pub mod legend;
 pub mod network;

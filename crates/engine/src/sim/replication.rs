@@ -1,5 +1,6 @@
 //! The state of a replicated database whose primary is elected through a coordination service.
 
+use super::Simulation;
 use super::facts::Periods;
 use super::{Micros, NodeSet, ProcessId};
 use std::borrow::Cow;
@@ -57,6 +58,10 @@ pub struct DatabaseReplica {
 }
 
 impl DatabaseReplica {
+    pub(crate) fn may_compete(&self) -> bool {
+        self.priority > 0 && self.exclusion != Some(Exclusion::NoData)
+    }
+
     pub fn is_diverged(&self) -> bool {
         self.diverged_bytes > 0
     }
@@ -156,5 +161,25 @@ impl Replication<'_> {
             || self.healthy_replicas.iter().filter(|one| one.exclusion.is_none() && available.contains(one.node));
         let best = eligible().map(DatabaseReplica::rank).max();
         eligible().filter(|replica| Some(replica.rank()) == best).map(|replica| replica.node).collect()
+    }
+}
+
+impl Replication<'_> {
+    /// The running replicas that reach the service.
+    pub(crate) fn connected(&self, sim: &dyn Simulation) -> impl Iterator<Item = &DatabaseReplica> {
+        self.replicas.iter().filter(|it| sim.node(it.node).is_up() && sim.node(it.node).reaches_service())
+    }
+
+    /// A replica yields to a better one that answers it, even if that one can't reach the service.
+    pub(crate) fn better_rival(&self, sim: &dyn Simulation, replica: &DatabaseReplica) -> Option<ProcessId> {
+        let reached = sim.node(replica.node).connected_nodes() & replica.rivals;
+        let beats = |other: &&DatabaseReplica| {
+            other.position() > replica.position() || Some(other.node) != self.primary && other.rank() > replica.rank()
+        };
+        self.replicas.iter().filter(|it| reached.contains(it.node) && it.may_compete()).find(beats).map(|it| it.node)
+    }
+
+    pub(crate) fn can_promote(&self, sim: &dyn Simulation) -> bool {
+        self.connected(sim).any(|it| it.exclusion.is_none() && self.better_rival(sim, it).is_none())
     }
 }

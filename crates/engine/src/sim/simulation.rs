@@ -2,10 +2,10 @@
 
 use super::dirty_flags::Changes;
 use super::event::EventId;
-use super::facts::failovers::FailoverRules;
 use super::faults::{Fault, Initiator};
 use super::history::History;
 use super::inspection::Inspection;
+use super::journal::FailoverRules;
 use super::kernel::Kernel;
 use super::legend::LegendItem;
 use super::network::message::MessageKind;
@@ -53,7 +53,7 @@ pub trait Simulation: std::any::Any + HasKernel {
     fn requires_majority(&self) -> bool;
     /// The algorithm's kinds of message. A message's `kind` is a position in this list.
     fn message_kinds(&self) -> &'static [MessageKind];
-    /// How the algorithm detects a lost leader and chooses the next one, by the first node's settings.
+    /// How the algorithm detects a lost leader, by the first node's settings.
     fn failover_rules(&self) -> FailoverRules;
 
     /// Whether a leader's heartbeats travel on connections, which retransmit lost packets.

@@ -46,7 +46,7 @@ fn an_isolated_leader_loses_what_its_algorithm_depends_on() {
     use Standing::{Leader, LeaderWithoutQuorum, LeaderWithoutService, ReplacedLeader};
     assert_eq!(standings_after("algorithm: raft", Fault::Isolate), [LeaderWithoutQuorum, ReplacedLeader]);
     assert_eq!(standings_after("algorithm: kafka", Fault::Isolate), [LeaderWithoutService, ReplacedLeader]);
-    assert_eq!(standings_after("algorithm: bully", Fault::Isolate), [Leader, ReplacedLeader]);
+    assert_eq!(standings_after("algorithm: bully", Fault::Isolate), [Leader]);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod app;
 mod bounded_seek;
 mod builtin_scenarios;
+mod causes;
 mod facts;
 mod fast_forward;
 mod fencing_scenarios;

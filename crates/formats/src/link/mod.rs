@@ -166,7 +166,9 @@ impl ShareLink {
     /// A warning if `replayed`, run to the link's position, differs from the run that was shared. `index` is 0, or 1
     /// for the right-hand run of a comparison. A link without fingerprints gets a warning if its run may differ.
     pub fn divergence_message(&self, index: usize, recording: &Recording, replayed: &dyn Simulation) -> Option<String> {
-        if self.replay_checks.is_empty() && may_differ_from_revision(replayed, self.engine_revision) {
+        if self.replay_checks.is_empty()
+            && may_differ_from_revision(&recording.scenario, replayed, self.engine_revision)
+        {
             return Some(links::replay_may_differ(self.engine_revision, ENGINE_REVISION));
         }
         let check = self.replay_checks.get(index).filter(|check| !check.matches(replayed))?;

@@ -197,3 +197,17 @@ fn old_link_without_checksums_warns_only_if_a_fix_may_change_its_run() {
     assert_eq!(warning("settings: { preset: etcd }", 10), None);
     assert_eq!(warning("without: [no_log_check]", 10), None);
 }
+
+#[test]
+fn old_link_warns_if_it_waits_for_the_detection_of_a_healthy_leaders_loss() {
+    let warns = |fault: &str, engine_revision| {
+        let script = format!("[{{ at: 1s, {fault} }}, {{ when: detected, crash: 3 }}]");
+        let recording = parse_scenario(&format!("{{ algorithm: raft, script: {script} }}")).expect("a valid scenario");
+        let link = ShareLink { engine_revision, ..ShareLink::from_recording(recording, 2_000_000) };
+        let (player, link) = open_link(&link.encode());
+        link.divergence_message(0, player.recording(), player.sim()).is_some()
+    };
+    let cut = "cut: { from: leader, to: follower }";
+    assert!(warns(cut, 16));
+    assert!(!warns(cut, ENGINE_REVISION) && !warns("crash: leader", 16));
+}

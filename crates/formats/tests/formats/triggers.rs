@@ -41,7 +41,7 @@ fn detected_is_the_detection_of_the_failover_account() {
     for algorithm in ALL {
         let script = [START, "wait: 1s, crash: leader", "when: detected, caption: Seen", "when: elected, caption: New"];
         let (recording, cues) = story(algorithm, &script);
-        let detection = state_at(&recording, cues[2].at, |sim| sim.facts().latest_failover()?.detection);
+        let detection = state_at(&recording, cues[2].at, |sim| sim.accounts().latest_failover()?.detection);
         assert_eq!(Some(cues[1].at), detection.map(|it| it.mark.at), "{algorithm}");
     }
 }

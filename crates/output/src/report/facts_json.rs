@@ -27,7 +27,12 @@ impl FactsJson {
             unavailable_us: facts.outage_periods().total_between(0, simulation.now()),
             outages: list(facts.outage_periods()),
             overlaps: list(facts.overlaps()),
-            failovers: facts.failovers().iter().map(|failover| FailoverJson::new(simulation, failover)).collect(),
+            failovers: simulation
+                .accounts()
+                .failovers()
+                .iter()
+                .map(|failover| FailoverJson::new(simulation, failover))
+                .collect(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! One entry of `failovers` in a run's JSON summary.
 
 use super::json_types::ProcessJson;
-use conclave_engine::sim::facts::failovers::{Attempt, Defeat, Failover, Faults, Mark, Stall};
+use conclave_engine::accounts::failover::{Attempt, Defeat, Failover, Faults, Mark, Stall};
 use conclave_engine::sim::{Micros, Simulation};
 use serde::Serialize;
 
@@ -68,11 +68,11 @@ struct CostJson {
 
 impl FailoverJson {
     pub fn new(sim: &dyn Simulation, failover: &Failover) -> FailoverJson {
-        let cost = sim.facts().cost(failover);
+        let cost = sim.accounts().cost(failover);
         let step = |mark: Mark, node, reason| StepJson { at_us: mark.at, node: ProcessJson(node), reason };
         let lingered =
             cost.lingering.zip(failover.win.as_ref()).map(|(old, win)| old.until.unwrap_or(sim.now()) - win.mark.at);
-        let phases = sim.facts().phases(failover).into_iter();
+        let phases = sim.accounts().phases_from(failover, failover.began.at).into_iter();
         FailoverJson {
             from_us: failover.began.at,
             until_us: failover.period().until,

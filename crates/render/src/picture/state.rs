@@ -266,7 +266,8 @@ fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection,
 
 fn is_waiting_for_lease(sim: &dyn Simulation, process: ProcessId) -> bool {
     let facts = sim.facts();
-    let is_open = facts.latest_failover().is_some_and(|it| it.win.is_none() && it.previous == facts.leader_on_record());
+    let is_open =
+        sim.accounts().latest_failover().is_some_and(|it| it.win.is_none() && it.previous == facts.leader_on_record());
     is_open && process.is_node() && sim.node(process).is_up() && sim.node(process).reaches_service()
 }
 

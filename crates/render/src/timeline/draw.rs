@@ -109,7 +109,7 @@ pub fn draw_overview(scene: &TimelineScene<'_>) -> DisplayList {
 /// Draws the slim timeline below a story, whose rows it numbers.
 pub fn draw_numbered_overview(scene: &TimelineScene<'_>) -> DisplayList {
     let mut list = draw_overview(scene);
-    if let Some(told) = scene.sim.facts().current_failover().filter(|_| !scene.layout.knots.is_empty())
+    if let Some(told) = scene.sim.accounts().current_failover().filter(|_| !scene.layout.knots.is_empty())
         && !is_between_steps(scene.sim)
         && let Some(played) =
             scene.index.failovers.latest(scene.sim).filter(|played| played.failover.began == told.began)

@@ -7,9 +7,9 @@ use super::lanes::is_leader;
 use super::markers::visible_markers;
 use crate::anchor::Anchor;
 use crate::picture::Font;
+use conclave_engine::accounts::failover::{Failover, Phase, PhaseKind};
 use conclave_engine::playback::timeline::{LaneState, PlayedFailover};
 use conclave_engine::sim::Micros;
-use conclave_engine::sim::facts::failovers::{Failover, Phase, PhaseKind};
 use conclave_text::failover::{describe_phase, phase_name};
 use conclave_text::{format_duration, printed_span, t, with_names};
 
@@ -74,7 +74,7 @@ fn label_rem(phase: &Phase) -> f64 {
 /// Draws the phases over the leaders' bars in `list`.
 pub(super) fn draw_phases(scene: &TimelineScene<'_>, played: &PlayedFailover, list: &mut DisplayList) {
     let Some(last) = played.phases.last() else { return };
-    let left = scene.layout.x(played.failover.began.at as f64);
+    let left = scene.layout.x(played.failover.since.at as f64);
     let right = scene.layout.x(last.until as f64);
     move_labels_aside(scene, left, right, list);
     list.fill(Color::Sheet, block(scene, left, right - left));
@@ -189,7 +189,7 @@ pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, l
     let radius = 0.47 * layout.rem;
     let size = LABEL_REM * layout.rem;
     let mut marks = [
-        Some(failover.began),
+        Some(failover.since),
         failover.detection.map(|it| it.mark),
         failover.first_setback(),
         failover.win.as_ref().map(|it| it.mark),
@@ -199,7 +199,7 @@ pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, l
     }
     let mut taken: Vec<f64> = Vec::new();
     for (number, mark) in (1..).zip(marks.into_iter().flatten()) {
-        let mut x = layout.x(mark.max(failover.began).at as f64).max(radius);
+        let mut x = layout.x(mark.max(failover.since).at as f64).max(radius);
         while taken.iter().any(|other| (other - x).abs() < 2.0 * radius) {
             x += 1.0;
         }

@@ -10,9 +10,8 @@ fn a_longer_phase_is_never_narrower() {
     for algorithm in ["raft", "paxos", "zab", "zookeeper"] {
         let mut player = open_document(&format!("algorithm: {algorithm}\nscript: [{{at: 3s, crash: leader}}]"));
         player.advance(6 * SECOND);
-        let facts = player.sim().facts();
-        let failover = facts.failovers()[1].clone();
-        let played = PlayedFailover { phases: facts.phases(&failover), failover };
+        let failover = player.sim().accounts().failovers()[1].clone();
+        let played = PlayedFailover { phases: player.sim().accounts().phases(&failover), failover };
         let knots = widen_failover(&played, SECOND, player.now(), 56.0);
         let mut sizes: Vec<_> =
             knots[1..knots.len() - 1].windows(2).map(|pair| (pair[1].0 - pair[0].0, pair[1].1 - pair[0].1)).collect();

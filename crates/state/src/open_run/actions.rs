@@ -27,7 +27,8 @@ impl OpenRun {
         for fault in faults {
             let target = fault.target().and_then(|target| self.sim().resolve(target));
             let description = describe_fault(&words, self.sim(), &fault, target.map(Target::Process));
-            rejection = self.player.apply_action(fault).rejection.map(|reason| (target, reason));
+            let recipient = fault.recipient().and_then(|target| self.sim().resolve(target));
+            rejection = self.player.apply_action(fault).rejection.map(|reason| (recipient, reason));
             applied.extend(rejection.is_none().then_some(description));
         }
         if applied.is_empty() {
@@ -52,7 +53,7 @@ impl OpenRun {
         self.refresh(Changes::all());
         // The first row of a failover has already named its fault.
         if self.is_captioned
-            || self.sim().facts().latest_failover().is_none_or(|failover| failover.began.event < first_event)
+            || self.sim().accounts().latest_failover().is_none_or(|failover| failover.began.event < first_event)
         {
             self.announce(t!("announce-user-action", action = applied.join(", ")));
         }

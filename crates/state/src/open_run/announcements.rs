@@ -34,7 +34,7 @@ impl OpenRun {
 
     fn describe_new_rows(&self, since: EventId) -> Vec<String> {
         let sim = self.sim();
-        let Some(failover) = sim.facts().latest_failover().filter(|failover| failover.last_change().event >= since)
+        let Some(failover) = sim.accounts().latest_failover().filter(|failover| failover.last_change().event >= since)
         else {
             return Vec::new();
         };

@@ -2,7 +2,7 @@
 
 use super::OpenRun;
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::facts::failovers::Mark;
+use conclave_engine::sim::journal::Mark;
 use conclave_engine::sim::{Changes, Micros, SECOND, Simulation};
 use conclave_render::story::{ElectionPacer, Hold};
 
@@ -45,7 +45,7 @@ struct Reading {
 
 impl Reading {
     fn continues(&mut self, sim: &dyn Simulation, wall_time: Micros) -> bool {
-        let failover = sim.facts().latest_failover().filter(|it| it.previous.is_some() && it.win.is_none());
+        let failover = sim.accounts().latest_failover().filter(|it| it.previous.is_some() && it.win.is_none());
         let row = failover.and_then(|it| it.detection.map(|detection| detection.mark).max(it.first_setback()));
         let is_new = std::mem::replace(&mut self.row, row) != row;
         self.time_left = if is_new { READING_TIME } else { self.time_left.saturating_sub(wall_time) };

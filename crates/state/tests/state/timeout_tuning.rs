@@ -1,8 +1,8 @@
 //! Replaying the user's faults with another timeout or packet loss.
 
 use crate::open_run::paused_at;
+use conclave_engine::accounts::failover::Problem;
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::facts::failovers::Problem;
 use conclave_engine::sim::{Fault, MessageSelector, SECOND, Target};
 use conclave_state::timeout_tuning::{Timeout, replay};
 
@@ -21,7 +21,7 @@ fn each_fault_strikes_the_leader_again_and_the_wait_follows_the_timeout() {
             let replay = replay(run.recording(), &choices[index], 0).unwrap();
             let mut player = Player::without_timeline(replay.recording).unwrap();
             player.advance(replay.from + 4 * choices[index].range.1);
-            let failovers = &player.sim().facts().failovers()[1..];
+            let failovers = &player.sim().accounts().failovers()[1..];
             assert_eq!(
                 failovers.iter().map(|it| it.cause.problem).collect::<Vec<_>>(),
                 [Problem::Paused; 2],
@@ -42,7 +42,7 @@ fn packet_loss_replaces_healthy_leaders_unless_the_timeout_is_long() {
         let mut player =
             Player::without_timeline(replay(run.recording(), &choices[index], 300_000).unwrap().recording).unwrap();
         player.advance(20 * SECOND);
-        player.sim().facts().failovers().len() - 1
+        player.sim().accounts().failovers().len() - 1
     });
     assert!(failovers[0] > 3 && failovers[1] == 0, "{failovers:?}");
 }

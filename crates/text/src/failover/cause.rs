@@ -4,19 +4,23 @@ use super::{Row, RowKind, Teller};
 use crate::formatting::format_node_set;
 use crate::lookup::sentence_case;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Mark, Problem, Silence};
+use conclave_engine::accounts::failover::{Mark, Problem, Silence};
 
 impl Teller<'_> {
     pub(super) fn cause(&self) -> Row {
         let title = self.name_faults(&self.failover.cause.faults).unwrap_or_else(|| self.title_without_faults());
         let sentences = vec![sentence_case(&self.describe_problem()), self.describe_step_down().unwrap_or_default()];
-        Row::new(RowKind::Cause, Some(self.failover.began), title, sentences)
+        Row::new(RowKind::Cause, Some(self.failover.since), title, sentences)
     }
 
     fn describe_step_down(&self) -> Option<String> {
-        let cost = self.sim.facts().cost(self.failover);
+        let cost = self.sim.accounts().cost(self.failover);
         let step_down = cost.step_down.filter(|_| cost.gave_up && !self.has_noticed_itself())?;
-        Some(t!("failover-gave-up", time = self.time_until(Mark { at: step_down.at, event: step_down.step })))
+        Some(t!(
+            "failover-gave-up",
+            service = self.service,
+            time = self.time_until(Mark { at: step_down.at, event: step_down.step })
+        ))
     }
 
     fn title_without_faults(&self) -> String {
@@ -27,7 +31,7 @@ impl Teller<'_> {
             Problem::Unheard(_, silence) | Problem::Unanswered(silence) => match silence {
                 Silence::Stopped(node) => t!("failover-random-pause", node),
                 Silence::Lost(_) | Silence::Retransmitted => t!("failover-packet-loss").into(),
-                Silence::Late | Silence::Cut => t!("failover-false-alarm").into(),
+                _ => t!("failover-false-alarm").into(),
             },
             _ => t!("failover-lost-place", leader),
         }
@@ -66,6 +70,9 @@ fn describe_silence(silence: Silence) -> String {
         Silence::Stopped(node) => t!("failover-silence-stopped", node),
         Silence::Lost(count) => t!("failover-silence-lost", count),
         Silence::Retransmitted => t!("failover-silence-retransmitted").into(),
+        Silence::Delayed => t!("failover-silence-delayed").into(),
+        Silence::Disk(node) => t!("failover-silence-disk", node),
+        Silence::Clock(node) => t!("failover-silence-clock", node),
         Silence::Late => t!("failover-silence-late").into(),
     }
 }

@@ -6,11 +6,11 @@ use crate::region_loss::describe_write_latency;
 use crate::step_down::describe_cause;
 use crate::store_damage::{describe_damage, describe_rejection};
 use crate::{system, t};
-use conclave_engine::sim::facts::failovers::{Cost, Faults, PhaseKind};
+use conclave_engine::accounts::failover::{Cost, Faults, PhaseKind};
 
 impl Teller<'_> {
     pub(super) fn cost(&self) -> Option<Row> {
-        let cost = self.sim.facts().cost(self.failover);
+        let cost = self.sim.accounts().cost(self.failover);
         let mut facts = self.describe_losses(&cost);
         let system = system::cost(self.sim, self.failover);
         facts.extend(system.damage);
@@ -109,7 +109,7 @@ impl Teller<'_> {
 
     fn describe_outage(&self, cost: &Cost) -> Option<String> {
         let ended = self.failover.ended?;
-        let phases = self.sim.facts().phases(self.failover);
+        let phases = self.sim.accounts().phases_from(self.failover, self.failover.began.at);
         let outage = phases.iter().filter(|phase| phase.kind != PhaseKind::StillLeading);
         // Round as the phases do, so that the printed figures add up.
         let time = format_duration(outage.map(|phase| printed_span(phase.from, phase.until)).sum());

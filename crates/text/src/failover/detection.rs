@@ -5,7 +5,7 @@ use crate::formatting::{format_duration, printed_span};
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Detection, Failover, Means};
+use conclave_engine::accounts::failover::{Detection, Failover, Means};
 
 impl Teller<'_> {
     pub(super) fn detection(&self) -> Option<Row> {
@@ -14,9 +14,15 @@ impl Teller<'_> {
         let title = match detection.means {
             Means::AlreadyElecting => t!("failover-continued", node),
             Means::Ordered | Means::Started | Means::Rebalance => t!("failover-acted", node),
-            _ if detection.mark.at <= self.failover.began.at => t!("failover-reacted", node),
+            _ if detection.mark.at <= self.failover.since.at => t!("failover-reacted", node),
             _ if self.failover.previous.is_none() => {
                 t!("failover-went-first", node, time = self.time_until(detection.mark))
+            }
+            _ if detection.timer_set == Some(self.failover.since) && !self.failover.counts_from_fault() => {
+                t!("failover-noticed-silence", node, time = self.time_until(detection.mark))
+            }
+            _ if detection.mark <= self.failover.began && !self.failover.counts_from_fault() => {
+                t!("failover-reacted", node)
             }
             _ => t!("failover-noticed", node, time = self.time_until(detection.mark)),
         };
@@ -30,21 +36,20 @@ impl Teller<'_> {
 
     /// Accounts for the difference between the timeout and the wait.
     fn describe_countdown(&self, detection: Detection) -> Option<String> {
-        let Failover { countdown, began, .. } = self.failover;
-        let from = countdown.from.filter(|_| detection.means.timeout().is_some() && detection.mark.at > began.at)?;
-        let gap = Some(printed_span(from.min(began.at), from.max(began.at))).filter(|&gap| gap > 0)?;
+        let Failover { countdown, since, .. } = self.failover;
+        let from = match detection.means {
+            Means::Timeout(waited) => detection.mark.at - waited,
+            means => means.timeout().and(countdown.from)?,
+        };
+        let gap = Some(printed_span(from.min(since.at), from.max(since.at))).filter(|&gap| gap > 0)?;
         let time = format_duration(gap);
-        Some(if countdown.has_restarted && from > began.at {
-            self.because_of(&countdown.faults, &t!("failover-countdown-restarted", time))
-        } else {
-            t!(
-                "failover-countdown",
-                service = self.service,
-                is_earlier = from < began.at,
-                node = self.name(detection.process),
-                time
-            )
-        })
+        if let Some(faults) = countdown.restarted_by.as_ref().filter(|_| from > since.at) {
+            return Some(self.because_of(faults, &t!("failover-countdown-restarted", time)));
+        }
+        let node = self.name(detection.process);
+        let is_earlier = from < since.at;
+        (self.failover.counts_from_fault() && detection.mark.at > since.at)
+            .then(|| t!("failover-countdown", service = self.service, is_earlier, node, time))
     }
 
     fn describe_means(&self, detection: Detection) -> String {

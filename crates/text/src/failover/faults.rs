@@ -4,7 +4,7 @@ use super::Teller;
 use crate::action_text::describe_fault;
 use crate::formatting::{format_list, format_node_set};
 use crate::t;
-use conclave_engine::sim::facts::failovers::Faults;
+use conclave_engine::accounts::failover::Faults;
 use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, NodeSet, ProcessId, Target};
 
 /// More kinds of fault than this are only counted. Details lists them.
@@ -106,7 +106,12 @@ impl Teller<'_> {
 fn has_only_target(action: &Action) -> bool {
     let is_simple = matches!(
         action.fault,
-        Fault::Crash(_) | Fault::Pause(_) | Fault::Isolate(_) | Fault::Restart(_) | Fault::Resume(..)
+        Fault::Crash(_)
+            | Fault::Pause(_)
+            | Fault::Isolate(_)
+            | Fault::Restart(_)
+            | Fault::Resume(..)
+            | Fault::TimeoutNow(_)
     );
     is_simple && action.target.is_some()
 }

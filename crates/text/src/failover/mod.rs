@@ -15,7 +15,7 @@ use crate::formatting::{format_duration, join_sentences, printed_span};
 use crate::lookup::Words;
 use crate::names::Names;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Choice, Failover, Mark};
+use conclave_engine::accounts::failover::{Choice, Failover, Mark};
 use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
 
 const MAX_ROW_WORDS: usize = 45;
@@ -143,7 +143,7 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
             *text = names.apply(std::mem::take(text));
         }
     }
-    let phases = failover.winner().map(|_| sim.facts().phases(failover)).unwrap_or_default();
+    let phases = failover.winner().map(|_| sim.accounts().phases(failover)).unwrap_or_default();
     Account {
         outcome: teller.outcome().map(|outcome| names.apply(outcome)),
         rows,
@@ -186,7 +186,7 @@ impl Teller<'_> {
     }
 
     fn time_until(&self, mark: Mark) -> String {
-        format_duration(printed_span(self.failover.began.at, mark.at))
+        format_duration(printed_span(self.failover.since.at, mark.at))
     }
 
     /// Whether the old leader's step-down is the detection, so that no other row has to tell it.

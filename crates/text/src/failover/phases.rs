@@ -3,7 +3,7 @@
 use crate::formatting::{format_duration, format_node_set, printed_span};
 use crate::names::with_names;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Failover, Phase, PhaseKind, Problem};
+use conclave_engine::accounts::failover::{Failover, Phase, PhaseKind, Problem};
 use conclave_engine::sim::{CoordinationState, Simulation};
 
 #[derive(Clone, PartialEq, Eq, Debug)]

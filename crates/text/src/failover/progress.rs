@@ -4,12 +4,12 @@ use super::{Counter, Row, RowKind, Teller, phase_name};
 use crate::formatting::format_duration;
 use crate::inspector::joint_tally;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Activity, Attempt, PhaseKind, Problem};
+use conclave_engine::accounts::failover::{Activity, Attempt, PhaseKind, Problem};
 
 impl Teller<'_> {
     pub(super) fn progress(&self) -> Option<Row> {
         let failover = self.failover;
-        let activity = self.sim.facts().activity(failover)?;
+        let activity = self.sim.accounts().activity(failover)?;
         let undecided = |text| Row::new(RowKind::Win, None, t!("failover-undecided").into(), vec![text]);
         let row = match activity {
             Activity::Blocked(_) => return None,
@@ -69,7 +69,7 @@ impl Teller<'_> {
             _ if self.sim.has_service() => {
                 row(t!("failover-awaits-expiry", service = self.service, leader = self.old_leader(), timeout))
             }
-            _ if self.sim.facts().has_late_heartbeats(self.failover) => {
+            _ if self.sim.accounts().has_late_heartbeats(self.failover) => {
                 row(t!("failover-awaits-silence", leader = self.old_leader()))
             }
             _ => self.next_timeout(row),
@@ -81,7 +81,9 @@ impl Teller<'_> {
         if self.sim.now() < self.words.last_scripted_timeout {
             return row(t!("headline-scripted-timeout").into());
         }
-        let Some((due_at, node)) = self.sim.facts().next_timeout() else { return row(t!("headline-no-timers").into()) };
+        let Some((due_at, node)) = self.sim.accounts().next_timeout() else {
+            return row(t!("headline-no-timers").into());
+        };
         let id = if self.failover.previous.is_some() { "runs" } else { "waits" };
         let text = self.words.sentence("headline", id, |key| {
             Some(if key == "node" { node.to_string() } else { format_duration(due_at - self.sim.now()) })

@@ -4,7 +4,7 @@ use super::{Row, RowKind, Teller};
 use crate::formatting::{format_duration, format_node_set, printed_span, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
-use conclave_engine::sim::facts::failovers::{Attempt, Defeat, Faults, Mark, Obstacle, Stall};
+use conclave_engine::accounts::failover::{Attempt, Defeat, Faults, Mark, Obstacle, Stall};
 use conclave_engine::sim::{Fault, Initiator, NodeSet, QuorumKind};
 
 impl Teller<'_> {
@@ -78,8 +78,10 @@ impl Teller<'_> {
 
     /// The nodes that one sentence about this defeat covers.
     fn losers(&self, attempt: &Attempt, defeat: Defeat) -> NodeSet {
-        let is_shared = matches!(defeat, Defeat::NoQuorum(_) | Defeat::Outvoted);
-        let alike = self.failover.defeats().filter(|&(_, _, kind)| is_shared && kind == defeat);
+        let is_shared = |other: &Attempt| {
+            matches!(defeat, Defeat::NoQuorum(_)) || defeat == Defeat::Outvoted && other.term == attempt.term
+        };
+        let alike = self.failover.defeats().filter(|&(other, _, kind)| is_shared(other) && kind == defeat);
         alike.map(|(other, ..)| other.node).chain([attempt.node]).collect()
     }
 
@@ -113,8 +115,17 @@ impl Teller<'_> {
             Defeat::StaleLog { voters, by_term } => {
                 t!("failover-defeat-stale-log", node, voters = format_node_set(voters), by_term)
             }
-            Defeat::Outvoted => t!("failover-defeat-outvoted", nodes = format_node_set(losers)),
-            Defeat::SplitVote(rivals) => t!("failover-defeat-split", rivals = format_node_set(rivals), needed),
+            Defeat::Outvoted => t!(
+                "failover-defeat-outvoted",
+                nodes = format_node_set(losers),
+                in_term = self.words.in_term(attempt.term)
+            ),
+            Defeat::SplitVote(rivals) => t!(
+                "failover-defeat-split",
+                rivals = format_node_set(rivals),
+                needed,
+                in_term = self.words.in_term(attempt.term)
+            ),
             Defeat::Preempted if let Some(rival) = self.failover.overtaker(attempt) => {
                 t!("failover-defeat-overtaken", node, rival, term_word = self.words.term_word())
             }
@@ -175,6 +186,7 @@ impl Teller<'_> {
             }
             Obstacle::AbsentWinner { winner, .. } => t!("failover-obstacle-absent", past, node = winner),
             Obstacle::Bypassed(node) => t!("failover-obstacle-bypassed", past, node),
+            Obstacle::Circling(node) => t!("failover-obstacle-circling", past, node),
             Obstacle::LockDelay(delay) => t!("failover-obstacle-lock-delay", delay = format_duration(delay)),
             Obstacle::Failsafe => t!("failover-obstacle-failsafe", node = self.old_leader()),
             Obstacle::Offline(nodes) => t!("failover-obstacle-offline", past, nodes = format_node_set(nodes)),

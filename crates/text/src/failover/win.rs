@@ -3,8 +3,8 @@
 use super::{Row, RowKind, Teller};
 use crate::formatting::{format_bytes, format_list, format_node_set, format_zxid};
 use crate::t;
+use conclave_engine::accounts::failover::{Absence, Choice, Head, Means, PhaseKind, Win};
 use conclave_engine::sim::NodeSet;
-use conclave_engine::sim::facts::failovers::{Absence, Choice, Head, Means, PhaseKind, Win};
 
 impl Teller<'_> {
     pub(super) fn win(&self) -> Option<Row> {
@@ -85,14 +85,19 @@ impl Teller<'_> {
     /// Why the nodes that might have won instead didn't. Empty if there are none.
     fn describe_others(&self, win: &Win) -> String {
         if let Some((node, reason)) =
-            self.sim.facts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over())
+            self.sim.accounts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over())
         {
             return t!("failover-passed-over", node, reason);
         }
         let faults =
             self.failover.defeats().fold(win.faults.clone(), |faults, (attempt, ..)| faults.without(&attempt.faults));
         if let Some(faults) = self.name_later_faults(&faults) {
-            return t!("failover-result-of", faults, clause = t!("failover-absent-divided"));
+            let clause = if matches!(win.choice, Choice::HighestId(_)) {
+                t!("failover-winner-returned", node = win.node)
+            } else {
+                t!("failover-absent-divided").into()
+            };
+            return t!("failover-result-of", faults, clause);
         }
         let states = [
             (Absence::Down, "down"),

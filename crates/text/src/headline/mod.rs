@@ -20,8 +20,8 @@ use crate::formatting::join_sentences;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
 use crate::{store_damage, store_writes};
+use conclave_engine::accounts::failover::{Activity, Failover};
 use conclave_engine::sim::Simulation;
-use conclave_engine::sim::facts::failovers::{Activity, Failover};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub enum Severity {
@@ -76,7 +76,7 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
 fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
     let facts = sim.facts();
     let read = reads::read_note(words, sim);
-    let failover = facts.current_failover().filter(|_| read.is_none() || !reads::has_fresh_read(sim));
+    let failover = sim.accounts().current_failover().filter(|_| read.is_none() || !reads::has_fresh_read(sim));
     let mut account = failover.map(|failover| tell(words, sim, failover));
     // An uneventful first election is told one row at a time, and leaves a cluster at rest.
     let has_rows = failover.is_some_and(Failover::is_eventful);
@@ -88,7 +88,7 @@ fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
         let summary = note.map(|note| (note, None)).or_else(|| summarize(sim, account.as_ref()?));
         let (details, counter) = summary.unwrap_or_else(|| (notes::describe_rest(sim), None));
         let severity = match failover {
-            Some(failover) if facts.cost(failover).loses_writes() => Severity::DataLoss,
+            Some(failover) if sim.accounts().cost(failover).loses_writes() => Severity::DataLoss,
             _ if facts.has_split_brain() => Severity::SplitBrain,
             _ => Severity::Normal,
         };
@@ -121,7 +121,7 @@ fn store_headline(words: &Words, sim: &dyn Simulation) -> Option<Headline> {
 
 /// The part of an account that goes with the title.
 fn summarize(sim: &dyn Simulation, account: &Account) -> Option<(String, Option<Counter>)> {
-    let failover = sim.facts().latest_failover()?;
+    let failover = sim.accounts().latest_failover()?;
     let last = account.rows.last()?;
     let text_of = |kind| account.row(kind).map(|row| (row.text.clone(), row.counter));
     match last.kind {
@@ -129,7 +129,7 @@ fn summarize(sim: &dyn Simulation, account: &Account) -> Option<(String, Option<
         RowKind::Cost if sim.facts().acting_leaders().len() > 1 && !last.text.is_empty() => text_of(RowKind::Cost),
         RowKind::Cost if failover.previous.is_none() => text_of(RowKind::Win),
         RowKind::Cost => Some((format!("{} {}.", account.row(RowKind::Win)?.text, last.title), None)),
-        RowKind::Win if sim.facts().activity(failover).is_some_and(Activity::is_setback) => {
+        RowKind::Win if sim.accounts().activity(failover).is_some_and(Activity::is_setback) => {
             text_of(RowKind::Setbacks).or_else(|| text_of(RowKind::Win))
         }
         RowKind::Win if last.mark.is_some() && sim.facts().has_rival_claims() => Some((last.in_full(), None)),

@@ -66,9 +66,9 @@ pub(super) fn describe_rest(sim: &dyn Simulation) -> String {
 
 /// Describes a candidate that campaigns although the cluster has a leader.
 fn describe_challenge(words: &Words, sim: &dyn Simulation) -> Option<String> {
-    let leader = sim.leader().filter(|_| sim.facts().current_failover().is_none())?;
+    let leader = sim.leader().filter(|_| sim.accounts().current_failover().is_none())?;
     let is_campaigning = |one: &&Candidacy| one.is_open && sim.node(one.node).is_up();
-    let candidacy = sim.facts().challenger().or(sim.facts().candidacies().recent().iter().rfind(is_campaigning))?;
+    let candidacy = sim.accounts().challenger().or(sim.facts().candidacies().recent().iter().rfind(is_campaigning))?;
     let node = candidacy.node;
     Some(match candidacy.refusals.first() {
         _ if sim.has_node_quorums() && !sim.node(node).reaches_quorum() => {

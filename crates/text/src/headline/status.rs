@@ -4,8 +4,8 @@ use crate::failover::service_kind;
 use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::Words;
 use crate::t;
+use conclave_engine::accounts::failover::{Activity, Defeat, Failover, Obstacle, Problem};
 use conclave_engine::sim::facts::Standing;
-use conclave_engine::sim::facts::failovers::{Activity, Defeat, Failover, Obstacle, Problem};
 use conclave_engine::sim::{Node, ProcessId, QuorumKind, Simulation};
 
 /// The title, with the default names of the nodes.
@@ -18,10 +18,10 @@ pub fn status_title(words: &Words, sim: &dyn Simulation) -> String {
     if leaders.len() > 1 {
         return t!("headline-multiple-leaders", count = spell_count(leaders.len()), leaders = format_node_set(leaders));
     }
-    let open = facts.latest_failover().filter(|failover| failover.win.is_none());
+    let open = sim.accounts().latest_failover().filter(|failover| failover.win.is_none());
     let election = match open {
         Some(failover) => election_title(words, sim, failover),
-        None => facts.challenger().map(|candidacy| campaign_title(words, candidacy.node, candidacy.asks_for)),
+        None => sim.accounts().challenger().map(|candidacy| campaign_title(words, candidacy.node, candidacy.asks_for)),
     };
     // A leader that an earlier failover replaced isn't the news while another one is under way.
     let is_news = |&node: &ProcessId| {
@@ -50,7 +50,7 @@ pub fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Str
             t!("headline-cannot-commit", node, database)
         }
         _ if sim
-            .facts()
+            .accounts()
             .latest_failover()
             .is_some_and(|it| it.win.is_none() && matches!(it.cause.problem, Problem::CutOff(_))) =>
         {
@@ -62,7 +62,7 @@ pub fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Str
 }
 
 fn election_title(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<String> {
-    Some(match sim.facts().activity(failover)? {
+    Some(match sim.accounts().activity(failover)? {
         Activity::Blocked(Obstacle::AbsentWinner { winner, .. }) => t!("headline-awaiting", node = winner),
         Activity::Blocked(Obstacle::Backoff) => t!("headline-awaiting-tcp").into(),
         Activity::Blocked(_) | Activity::Vacancy | Activity::Turn(_) | Activity::Idle => return None,

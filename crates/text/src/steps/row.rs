@@ -10,8 +10,8 @@ use crate::lookup::{Words, sentence_case};
 use crate::message_kinds::message_kind;
 use crate::names::Names;
 use crate::t;
+use conclave_engine::accounts::failover::Defeat;
 use conclave_engine::playback::Step;
-use conclave_engine::sim::facts::failovers::Defeat;
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{Event, EventKind, Fault, LossReason, NodeSet, Simulation};
 
@@ -65,7 +65,7 @@ impl StepRow {
 
 /// Reports a split vote at the step in which its last candidate lost.
 fn split_vote(words: &Words, sim: &dyn Simulation, step: &Step) -> Option<String> {
-    let attempts = sim.facts().failovers().iter().flat_map(|failover| &failover.attempts);
+    let attempts = sim.accounts().failovers().iter().flat_map(|failover| &failover.attempts);
     let mut splits = attempts.filter_map(|attempt| match attempt.defeat? {
         (mark, Defeat::SplitVote(_)) if step.events.contains(&mark.event) => attempt.term,
         _ => None,

@@ -7,7 +7,7 @@ use crate::formatting::{format_duration, spell_count};
 use crate::messages::store_writes;
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
-use conclave_engine::sim::{Action, Event, EventId, EventKind, Fault, LossReason, ProcessId, Response};
+use conclave_engine::sim::{Event, EventId, EventKind, LossReason, ProcessId, Response};
 
 /// The most votes that the explanation of an election win lists in addition to the deciding one.
 const MAX_LISTED_VOTERS: usize = 5;
@@ -163,9 +163,11 @@ impl<'a> Explainer<'a> {
         let action = match loss {
             LossReason::LinkCut => self.last_partition(from, to, lost.id),
             LossReason::ConnectionReset => return self.add_disconnect_cause(from, to, lost.id),
-            LossReason::Dropped => self.find_last_action(lost.id, |action| matches!(action.fault, Fault::Drop(_))),
+            LossReason::Dropped | LossReason::Random => {
+                let loss = self.sim.journal().losses().find(|it| it.flight.message.id() == message.id());
+                loss.and_then(|it| self.event(it.fault.as_ref()?.mark.event))
+            }
             LossReason::ReceiverDown => return self.add_earlier_outage(to, lost.id),
-            LossReason::Random => None,
         };
         self.add_if_found(action);
     }
@@ -176,10 +178,6 @@ impl<'a> Explainer<'a> {
             Some(cut) => self.add_event(cut.id),
             None => self.add_earlier_outage(peer, end),
         }
-    }
-
-    pub(super) fn find_last_action(&self, end: EventId, predicate: impl Fn(&Action) -> bool) -> Option<&'a Event> {
-        self.find_last_before(end, |event| self.action(event).is_some_and(&predicate))
     }
 
     /// Explains how a node became leader: the deciding event, the other votes and the cause of its candidacy.

@@ -6,8 +6,8 @@ use crate::failover::{Row, RowKind, tell};
 use crate::headline::cluster_notes;
 use crate::lookup::Words;
 use crate::t;
+use conclave_engine::accounts::failover::{Failover, Faults, Mark};
 use conclave_engine::sim::facts::StepDown;
-use conclave_engine::sim::facts::failovers::{Failover, Faults, Mark};
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{Event, EventId, EventKind, LossReason, Role, Simulation};
 
@@ -27,7 +27,7 @@ pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover)
         steps.sort_by_key(|step| step.event);
         sections.push(Section { label: row.kind.label(), text: row.with_details(), steps });
     }
-    let is_latest = sim.facts().latest_failover().is_some_and(|latest| latest.began == failover.began);
+    let is_latest = sim.accounts().latest_failover().is_some_and(|latest| latest.began == failover.began);
     let notes = if is_latest { cluster_notes(words, sim) } else { Vec::new() };
     for (label, text) in
         [(t!("failover-label-phases"), account.describe_phases()), (t!("why-current-state"), notes.join(" "))]
@@ -44,7 +44,7 @@ impl Explainer<'_> {
         match (row.kind, row.mark) {
             (RowKind::Cause, _) => {
                 self.add_faults(&failover.cause.faults);
-                let cost = self.sim.facts().cost(failover);
+                let cost = self.sim.accounts().cost(failover);
                 self.add_step_down(cost.step_down.filter(|_| cost.gave_up));
             }
             (RowKind::Detection, Some(mark)) => {
@@ -120,7 +120,7 @@ impl Explainer<'_> {
     }
 
     fn expand_cost(&mut self, failover: &Failover) {
-        let cost = self.sim.facts().cost(failover);
+        let cost = self.sim.accounts().cost(failover);
         for write in cost.corruption.iter().chain(&cost.rejection) {
             self.trace_causes(Some(write.event));
             let is_resume =

@@ -8,9 +8,9 @@ use crate::formatting::format_number;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
 use crate::{store_writes, t};
+use conclave_engine::accounts::failover::Failover;
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::facts::Standing;
-use conclave_engine::sim::facts::failovers::Failover;
 use conclave_engine::sim::{
     Event, EventId, EventKind, Micros, ProcessId, Simulation, Verdict, check_linearizability, is_store_rejection,
 };
@@ -89,23 +89,22 @@ pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Expla
 
 /// The failover whose account answers `question`.
 fn find_failover(sim: &dyn Simulation, question: Question) -> Option<&Failover> {
-    let facts = sim.facts();
     let answers = |failover: &&Failover| match question {
         Question::Failover => true,
         Question::Leader(node) => failover.winner() == Some(node) || failover.previous == Some(node),
-        Question::Corruption => failover.previous.is_some() && facts.cost(failover).corruption.is_some(),
+        Question::Corruption => failover.previous.is_some() && sim.accounts().cost(failover).corruption.is_some(),
         Question::Event(id) => sim.history().event(id).is_some_and(|event| {
             let is_win = matches!(event.kind, EventKind::RoleChanged(state) if state.role == Role::Leader);
             is_win && failover.win.as_ref().is_some_and(|win| Some(win.mark.event) == event.cause)
         }),
         _ => false,
     };
-    facts
+    sim.accounts()
         .failovers()
         .iter()
         .map(AsRef::as_ref)
         .rfind(answers)
-        .or(facts.latest_failover().filter(|_| matches!(question, Question::Leader(_))))
+        .or(sim.accounts().latest_failover().filter(|_| matches!(question, Question::Leader(_))))
 }
 
 /// Phrases a question for display.
@@ -122,8 +121,8 @@ pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) ->
             Some((_, value)) => return t!("why-question-value-chosen", value),
             None => t!("why-question-no-value").into(),
         },
-        Question::Failover => match sim.facts().latest_failover().and_then(Failover::winner) {
-            _ if sim.facts().latest_failover().is_some_and(|it| sim.facts().cost(it).loses_writes()) => {
+        Question::Failover => match sim.accounts().latest_failover().and_then(Failover::winner) {
+            _ if sim.accounts().latest_failover().is_some_and(|it| sim.accounts().cost(it).loses_writes()) => {
                 t!("why-question-lost-writes").into()
             }
             Some(_) if let Some(write) = store_writes::recent_fenced_write(sim) => {
@@ -203,11 +202,11 @@ fn headline_question(sim: &dyn Simulation) -> Question {
     let stale_read =
         || check_linearizability(clients).stale_reads.first().and_then(|stale| clients.request(stale.read)?.completed);
     let is_news = |&(at, event): &(Micros, EventId)| {
-        sim.history().event(event).is_some() && sim.facts().latest_failover().is_none_or(|it| it.began.at <= at)
+        sim.history().event(event).is_some() && sim.accounts().latest_failover().is_none_or(|it| it.began.at <= at)
     };
     match general {
         Question::Failover if let Some((_, event)) = stale_read().filter(is_news) => Question::Event(event),
-        Question::Failover if let Some(rival) = sim.facts().challenger() => Question::StartedElection(rival.node),
+        Question::Failover if let Some(rival) = sim.accounts().challenger() => Question::StartedElection(rival.node),
         _ => general,
     }
 }

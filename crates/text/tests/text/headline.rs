@@ -134,7 +134,7 @@ fn isolated_candidate_does_not_displace_the_leader_headline() {
     while sim.leader().is_some() {
         sim.step();
     }
-    while sim.facts().latest_failover().unwrap().leading_attempt().is_none() {
+    while sim.accounts().latest_failover().unwrap().leading_attempt().is_none() {
         sim.step();
     }
     assert!(

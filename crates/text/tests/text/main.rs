@@ -4,6 +4,7 @@ mod failover {
     mod activity;
     mod cases;
     mod combined_faults;
+    mod evidence;
     mod helpers;
     mod replay;
     mod services;

@@ -48,8 +48,8 @@ pub fn WhyPanel(session: Session) -> impl IntoView {
 /// The latest event that changed the account of a failover.
 fn progress_of(sim: &dyn Simulation) -> EventId {
     let facts = sim.facts();
-    let Some(failover) = facts.latest_failover() else { return 0 };
-    let cost = facts.cost(failover);
+    let Some(failover) = sim.accounts().latest_failover() else { return 0 };
+    let cost = sim.accounts().cost(failover);
     let writes = cost.corruption.iter().chain(&cost.rejection).map(|write| write.event);
     let attempts = failover.attempts.iter().map(|attempt| attempt.defeat.map_or(attempt.began, |(mark, _)| mark).event);
     writes.chain(attempts).chain(cost.step_down.map(|it| it.step)).fold(failover.last_change().event, EventId::max)

@@ -1,6 +1,6 @@
 //! The failovers that have been played to their end. Unlike the facts, they stay when the player rewinds.
 
-use crate::sim::facts::failovers::{Failover, Phase};
+use crate::accounts::failover::{Failover, Phase};
 use crate::sim::{EventId, Simulation};
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ pub struct PlayedFailover {
 
 impl PlayedFailover {
     fn new(sim: &dyn Simulation, failover: &Arc<Failover>) -> PlayedFailover {
-        PlayedFailover { failover: failover.clone(), phases: sim.facts().phases(failover) }
+        PlayedFailover { failover: failover.clone(), phases: sim.accounts().phases(failover) }
     }
 }
 
@@ -21,7 +21,7 @@ pub struct PlayedFailovers(Vec<PlayedFailover>);
 
 impl PlayedFailovers {
     pub(super) fn update(&mut self, sim: &dyn Simulation) {
-        let failovers = sim.facts().failovers();
+        let failovers = sim.accounts().failovers();
         // A failover can be reopened just after its end.
         let last = self.0.len().checked_sub(1).and_then(|index| failovers.get(index));
         self.0.pop_if(|played| last.is_some_and(|last| last.ended != played.failover.ended));
@@ -36,7 +36,7 @@ impl PlayedFailovers {
 
     /// The last failover that has been played, which may be in progress in `sim`. An uneventful first election is none.
     pub fn latest(&self, sim: &dyn Simulation) -> Option<PlayedFailover> {
-        let open = sim.facts().failovers().get(self.0.len()).map(|failover| PlayedFailover::new(sim, failover));
+        let open = sim.accounts().failovers().get(self.0.len()).map(|failover| PlayedFailover::new(sim, failover));
         open.or_else(|| self.0.last().cloned()).filter(|played| played.failover.is_eventful())
     }
 }

@@ -3,7 +3,7 @@
 use super::disk::BullyDisk;
 use super::process::{Bully, BullyTimer, State};
 use super::settings::BullySettings;
-use crate::sim::facts::failovers::FailoverRules;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
@@ -76,6 +76,6 @@ impl Inspect for Bully {
     }
 
     fn failover_rules(settings: &BullySettings) -> FailoverRules {
-        super::failover::rules(settings)
+        FailoverRules::new(settings.silence_timeout, &["silence"], true)
     }
 }

@@ -5,7 +5,6 @@
 mod coordinator_claims;
 mod disk;
 mod election;
-mod failover;
 mod failure_detector;
 mod inspect;
 mod invariants;

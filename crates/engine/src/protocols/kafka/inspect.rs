@@ -5,7 +5,7 @@ use super::disk::{Disk, Entry, PartitionState};
 use super::process::{Process, Timer};
 use super::settings::KafkaSettings;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::facts::failovers::FailoverRules;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -50,7 +50,7 @@ impl Inspect for Process {
     }
 
     fn failover_rules(settings: &KafkaSettings) -> FailoverRules {
-        super::failover::rules(settings)
+        super::detection::rules(settings)
     }
 }
 

@@ -6,9 +6,9 @@
 
 mod broker;
 mod controller;
+mod detection;
 mod disk;
 mod elr;
-mod failover;
 mod inspect;
 mod invariants;
 mod leader;

@@ -4,7 +4,7 @@ use super::candidate::Candidate;
 use super::disk::{Disk, Lease};
 use super::process::{Process, Timer};
 use super::settings::LeaseSettings;
-use crate::sim::facts::failovers::FailoverRules;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -57,7 +57,7 @@ impl Inspect for Process {
     }
 
     fn failover_rules(settings: &LeaseSettings) -> FailoverRules {
-        super::failover::rules(settings)
+        super::detection::rules(settings)
     }
 }
 

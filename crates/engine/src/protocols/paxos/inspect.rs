@@ -8,7 +8,7 @@ use super::process::{Paxos, PaxosTimer, Phase};
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use super::{Ballot, Slot};
-use crate::sim::facts::failovers::FailoverRules;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
@@ -89,7 +89,7 @@ impl Inspect for Paxos {
     }
 
     fn failover_rules(settings: &PaxosSettings) -> FailoverRules {
-        FailoverRules::voting(settings.leader_timeout, &["window", "slack", "lease"])
+        FailoverRules::new(settings.leader_timeout, &["window", "slack", "lease"], false)
     }
 }
 

@@ -7,7 +7,7 @@ use super::server::Raft;
 use super::settings::Settings;
 use super::timer::Timer;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::facts::failovers::FailoverRules;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{LegendItem, REPLY, VOTING, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -83,9 +83,10 @@ impl Inspect for Raft {
     }
 
     fn failover_rules(settings: &Settings) -> FailoverRules {
-        FailoverRules::voting(
+        FailoverRules::new(
             settings.minimum_election_timeout(),
             &["election_timeout", "heartbeat_timeout", "leader_lease_timeout"],
+            false,
         )
     }
 }

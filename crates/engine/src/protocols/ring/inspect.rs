@@ -3,7 +3,7 @@
 use super::disk::RingDisk;
 use super::process::{Ring, RingTimer, State};
 use super::settings::RingSettings;
-use crate::sim::facts::failovers::FailoverRules;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
@@ -44,6 +44,6 @@ impl Inspect for Ring {
     }
 
     fn failover_rules(settings: &RingSettings) -> FailoverRules {
-        super::failover::rules(settings)
+        FailoverRules::new(settings.leader_timeout.0, &["patience"], true)
     }
 }

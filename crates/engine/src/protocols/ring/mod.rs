@@ -6,7 +6,6 @@
 mod announcement;
 mod disk;
 mod election;
-mod failover;
 mod inspect;
 mod invariants;
 mod message;
@@ -15,6 +14,7 @@ mod rule_switches;
 mod settings;
 mod successor;
 
+pub(crate) use process::RingTimer;
 pub use process::{Ring, State};
 pub use rule_switches::Switch;
 pub use settings::{Direction, RingSettings};

@@ -8,7 +8,7 @@ use super::synchronization::SyncMode;
 use super::timer::Timer;
 use super::vote::{Ballot, Ballots, State, Vote, VoteField};
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::facts::failovers::FailoverRules;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -108,7 +108,7 @@ impl Inspect for Zab {
     }
 
     fn failover_rules(settings: &ZabSettings) -> FailoverRules {
-        super::failover::rules(settings)
+        FailoverRules::new(settings.sync_timeout(), &["tick_time"], false)
     }
 }
 

@@ -7,7 +7,6 @@
 mod broadcast;
 mod discovery;
 mod disk;
-mod failover;
 mod failure_detector;
 mod fast_leader_election;
 mod initial_disk;

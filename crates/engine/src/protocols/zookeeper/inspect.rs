@@ -9,7 +9,7 @@ use super::server::Server;
 use super::settings::RecipeSettings;
 use super::timer::Timer;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::facts::failovers::FailoverRules;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
@@ -46,7 +46,7 @@ impl Inspect for Process {
     }
 
     fn failover_rules(settings: &RecipeSettings) -> FailoverRules {
-        super::failover::rules(settings)
+        super::detection::rules(settings)
     }
 }
 

@@ -8,9 +8,9 @@
 mod broadcast;
 mod client;
 mod data_tree;
+mod detection;
 mod disk;
 mod ensemble_election;
-mod failover;
 mod failure_detector;
 mod inspect;
 mod invariants;

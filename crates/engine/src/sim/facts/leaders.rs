@@ -53,12 +53,18 @@ impl Facts<'_> {
     /// The leader according to the coordination service: the leaseholder, the partition's leader or the owner of the
     /// first znode. That node may have crashed, or may not know yet.
     pub fn leader_on_record(self) -> Option<ProcessId> {
-        match self.sim.service_record()? {
-            CoordinationState::Lease { holder, .. } => holder,
-            CoordinationState::Partition { leader, .. } => leader,
-            CoordinationState::Queue { owners, .. } => owners.first().copied(),
-            CoordinationState::Session { .. } => None,
-        }
+        self.tenure_on_record().map(|(node, _)| node)
+    }
+
+    /// The [`leader_on_record`](Self::leader_on_record), with its lease number, epoch or znode.
+    pub(crate) fn tenure_on_record(self) -> Option<(ProcessId, Term)> {
+        let (node, number) = match self.sim.service_record()? {
+            CoordinationState::Lease { holder, transitions, .. } => (holder?, transitions),
+            CoordinationState::Partition { leader, epoch, .. } => (leader?, epoch),
+            CoordinationState::Queue { owners, first_czxid, .. } => (*owners.first()?, first_czxid),
+            CoordinationState::Session { .. } => return None,
+        };
+        Some((node, Term::new(number)))
     }
 
     /// The highest term that any running or paused process is in, whether or not it has a leader.

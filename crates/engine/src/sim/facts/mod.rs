@@ -1,4 +1,4 @@
-//! What has happened in a run: tenures, outages, elections, [`failovers`], violations and the fate of each write.
+//! What has happened in a run: tenures, outages, elections, violations and the fate of each write.
 //!
 //! Start from `sim.facts()`, which returns [`Facts`]. Definitions of leaders, outages and overlaps belong here.
 //! Facts rewind with the run, and outlast its bounded event history.
@@ -32,11 +32,12 @@ mod candidacies;
 mod charges;
 mod commits;
 mod elections;
-pub mod failovers;
 mod leader_changes;
 mod leaders;
 mod leadership;
+mod loss_detector;
 mod periods;
+mod reach;
 mod recorded;
 mod standing;
 mod step;
@@ -56,7 +57,7 @@ pub(crate) use leadership::Leadership;
 pub use periods::{Period, Periods};
 pub(crate) use recorded::RecordedFacts;
 pub use standing::Standing;
-pub(crate) use step::Step;
+pub(crate) use step::{Step, has_purpose};
 pub use step_downs::{StepDown, StepDownCause};
 pub use tenures::{IssuedToken, Tenure};
 pub use transitions::{Transition, TransitionKind};

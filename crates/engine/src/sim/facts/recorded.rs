@@ -1,13 +1,13 @@
-//! The facts that a run with a history records after each step. They never affect the run.
+//! The facts that a run with a history records after each step. Only script triggers let them affect the run.
 
 use super::availability::Availability;
-use super::failovers::{FailoverTracker, harmful_write};
 use super::step::Step;
 use super::transitions::TransitionTracker;
 use super::{Candidacies, Commits, Elections, Facts, StepDown};
 use crate::sim::cluster::term_and_role::{Role, RoleState};
+use crate::sim::journal::{Journal, Reader};
 use crate::sim::network::message::MessageKind;
-use crate::sim::{Event, InvariantStatus, Kernel, Micros, Simulation, Status};
+use crate::sim::{Event, InvariantStatus, Kernel, LedgerEntry, Micros, Simulation, Status, WriteOutcome};
 
 /// # Elections and violations
 ///
@@ -58,16 +58,18 @@ impl<'a> Facts<'a> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecordedFacts {
     pub(in crate::sim) availability: Availability,
-    /// Boxed, so that moving the facts for an update stays cheap. `None` until the first update.
-    pub(in crate::sim) failovers: Option<Box<FailoverTracker>>,
+    pub(in crate::sim) journal: Journal,
+    pub(crate) reader: Option<Box<dyn Reader>>,
+    /// Whether the reader wants to see routine steps too.
+    pub(in crate::sim) is_reader_attentive: bool,
     elections: Elections,
     candidacies: Candidacies,
     candidate_transitions: u64,
     pub(super) step_downs: Vec<StepDown>,
-    pub(super) transitions: Option<Box<TransitionTracker>>,
+    pub(in crate::sim) transitions: Option<Box<TransitionTracker>>,
     pub(in crate::sim) commits: Commits,
     violations: Vec<InvariantStatus>,
-    pub(in crate::sim) step: Step,
+    pub(crate) step: Step,
     /// Each node's role before the current step.
     roles: Vec<RoleState>,
 }
@@ -83,22 +85,14 @@ impl RecordedFacts {
             || self.step.acknowledged.is_some()
             || self.elections.is_active(kernel)
             || self.step.has_failover_note()
-            || harmful_write(kernel).is_some()
-            || self.failovers.as_ref().is_some_and(|failovers| failovers.is_open())
+            || kernel.harmful_write().is_some()
+            || kernel.topology.servers > 0 && kernel.leadership.running().is_empty()
             || self.step.has_election_traffic(kinds)
-    }
-
-    /// Call this after `update`, and also after the steps that don't need it.
-    pub(in crate::sim) fn update_transitions(&mut self, sim: &dyn Simulation) {
-        let mut tracker = self.transitions.take().unwrap_or_default();
-        tracker.update(sim, self);
-        self.transitions = Some(tracker);
     }
 
     /// Accounts for the step or action that `sim` has just finished.
     pub(in crate::sim) fn update(&mut self, sim: &dyn Simulation) {
         let kernel = sim.kernel();
-        self.failovers.get_or_insert_default().begin_step(sim, &self.step);
         self.candidacies.record_delivery(sim, &self.step);
         if kernel.changes.role_states || self.step.is_action() || self.step.asks_for_votes(sim) {
             self.update_roles(sim);
@@ -108,8 +102,9 @@ impl RecordedFacts {
             self.availability.record_acknowledgment(sim, request);
         }
         self.elections.update(sim, &self.step, &mut self.candidacies, &self.availability.outages);
-        let is_outage = self.availability.outages.is_ongoing();
-        self.failovers.get_or_insert_default().update(sim, &self.step, &self.candidacies, is_outage);
+        if sim.has_service() {
+            self.journal.record_service(sim, &self.step);
+        }
         if kernel.changes.verdicts {
             self.record_violations(sim);
         }
@@ -138,8 +133,22 @@ impl RecordedFacts {
             if before != after || self.step.process == Some(node) {
                 self.candidacies.record_role(sim, &self.step, node, before, after);
                 let step_down = self.step_downs.get(earlier_step_downs).map(|one| one.cause);
-                self.failovers.get_or_insert_default().record_role(sim, &self.step, node, before, step_down);
+                self.journal.record_role(sim, &self.step, node, before, step_down);
             }
         }
+    }
+}
+
+impl Kernel {
+    /// The write that has corrupted the store in the current step, or that was fenced because it was stale.
+    #[inline]
+    pub(crate) fn harmful_write(&self) -> Option<&LedgerEntry> {
+        self.store.ledger.back().filter(|write| {
+            write.event >= self.step_event()
+                && match write.outcome {
+                    WriteOutcome::Rejected => write.token < write.newer_token,
+                    outcome => matches!(outcome, WriteOutcome::Stale | WriteOutcome::Overwrote),
+                }
+        })
     }
 }

@@ -64,7 +64,7 @@ impl Facts<'_> {
     /// Whether `node` considers itself leader although a higher term has had a leader.
     ///
     /// Without terms, the earlier of two leaders is outranked if it has lost all its followers, or is still finishing a
-    /// task from before the later one took over.
+    /// task from before the later one took over. A running leader with the higher ID needs no followers, because it will prevail.
     pub fn is_outranked(self, node: ProcessId) -> bool {
         let leader = self.sim.node(node);
         if !leader.is_leader() {
@@ -75,10 +75,12 @@ impl Facts<'_> {
             let is_independent = || self.sim.members_of(node) != self.sim.members() && leads_quorum(self.sim, node);
             return self.kernel.leadership.highest_term > leader.term() && !is_independent();
         }
+        let prevails_over =
+            |rival| leader.is_up() && !self.sim.has_node_quorums() && self.sim.labels().ids.is_higher(node, rival);
         let work = leader.work();
         let mut later = self.tenures().iter().rev().take_while(|tenure| tenure.process != node);
         later.any(|tenure| {
-            tenure.until.is_none() && self.followers_of(node).is_empty()
+            tenure.until.is_none() && self.followers_of(node).is_empty() && !prevails_over(tenure.process)
                 || work.worker().started_at < tenure.from && work.has_open_write()
         })
     }

@@ -1,9 +1,9 @@
 //! Collects what the facts need to know about the current step, whatever the history's capacity.
 
+use crate::sim::journal::Mark;
 use crate::sim::network::message::{MessageKind, Purpose, Shape};
 use crate::sim::{
-    EventKind, Fault, Flight, MembershipChange, Micros, NodeSet, Note, ProcessId, Reason, RequestId, Response,
-    Simulation,
+    EventKind, Fault, Flight, MembershipChange, NodeSet, Note, ProcessId, Reason, RequestId, Response, Simulation,
 };
 
 #[derive(Clone, Debug, Default)]
@@ -20,9 +20,7 @@ pub(crate) struct Step {
     pub sent: Vec<(u8, ProcessId, ProcessId)>,
     pub started: NodeSet,
     /// When the timer that fired had been set.
-    pub timer_set_at: Micros,
-    /// Whether the action couldn't be applied.
-    pub has_failed: bool,
+    pub timer_set: Mark,
     /// The acknowledged writes that were lost, less those that came back.
     pub lost_writes: i64,
     /// The newest of the writes that were acknowledged.
@@ -35,13 +33,11 @@ impl Step {
         if starts_step {
             (self.process, self.trigger, self.started) = (Some(process), Some(*kind), NodeSet::default());
             (self.delivery, self.reason, self.acknowledged) = (None, None, None);
-            self.has_failed = false;
             self.lost_writes = 0;
             self.notes.clear();
             self.sent.clear();
         }
         match *kind {
-            EventKind::ActionFailed => self.has_failed = true,
             EventKind::WriteLost { .. } => self.lost_writes += 1,
             EventKind::WriteRecovered { .. } => self.lost_writes -= 1,
             EventKind::Note(note) => self.notes.push(note),
@@ -115,6 +111,6 @@ impl Step {
     }
 }
 
-pub(super) fn has_purpose(sim: &dyn Simulation, kind: u8, purpose: Purpose) -> bool {
+pub(crate) fn has_purpose(sim: &dyn Simulation, kind: u8, purpose: Purpose) -> bool {
     sim.message_kinds().get(usize::from(kind)).is_some_and(|kind| kind.has_purpose(purpose))
 }

@@ -1,9 +1,10 @@
 //! The moments that a script or a caption can wait for, each with the process that it happened to.
 
+use super::Facts;
 use super::commits::is_same_log;
-use super::failovers::Mark;
-use super::{Facts, RecordedFacts};
-use crate::sim::{CoordinationState, EventKind, NodeSet, ProcessId, Simulation};
+use super::loss_detector::LossDetector;
+use crate::sim::journal::Mark;
+use crate::sim::{CoordinationState, EventKind, NodeSet, Note, ProcessId, Simulation};
 use std::mem::discriminant;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,7 +65,7 @@ pub struct Transition {
     pub process: ProcessId,
     pub mark: Mark,
     /// Whether it holds for the cluster, and not only for this process. That is false for a detection other than the
-    /// failover's, and for a follower that catches up while another one within the leader's reach is still behind.
+    /// first of its loss, and for a follower that catches up while another one within the leader's reach is still behind.
     pub is_decisive: bool,
 }
 
@@ -88,6 +89,11 @@ impl<'a> Facts<'a> {
         })
     }
 
+    /// Whether `detected` has had to judge the loss of a leader that was neither stopped nor cut off.
+    pub(crate) fn has_watched_healthy_leader_fall(self) -> bool {
+        self.kernel.facts.transitions.as_ref().is_some_and(|tracker| tracker.detector.has_lost_healthy_leader)
+    }
+
     /// Kafka's in-sync replicas, according to the controller. `None` in other algorithms.
     pub fn isr(self) -> Option<NodeSet> {
         match self.sim.service_record()? {
@@ -98,7 +104,8 @@ impl<'a> Facts<'a> {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct TransitionTracker {
+pub(in crate::sim) struct TransitionTracker {
+    detector: LossDetector,
     latest: Vec<Transition>,
     tenure_count: usize,
     /// The winner of a vote that doesn't lead yet.
@@ -111,16 +118,18 @@ pub(super) struct TransitionTracker {
 }
 
 impl TransitionTracker {
-    /// Accounts for the step that `facts` has just recorded.
-    pub fn update(&mut self, sim: &dyn Simulation, facts: &RecordedFacts) {
+    /// Accounts for the step that `sim` has just finished.
+    pub fn update(&mut self, sim: &dyn Simulation) {
+        let facts = &sim.kernel().facts;
         let Some(process) = facts.step.process else { return };
         let now = Mark::now(sim);
-        let Some(tracker) = &facts.failovers else { return };
-        let failover = tracker.latest();
-        if let Some(own) = tracker.latest_observation() {
+        let tenure_count = sim.facts().tenures().len();
+        let has_winner = std::mem::replace(&mut self.tenure_count, tenure_count) < tenure_count;
+        let winner = sim.facts().last_elected().filter(|_| has_winner);
+        if let Some(own) = sim.journal().latest_detection() {
             self.add(TransitionKind::Detected, own.process, own.mark, false);
         }
-        if let Some(first) = failover.and_then(|failover| failover.detection) {
+        if let Some(first) = self.detector.update(sim, &facts.step, winner) {
             self.add(TransitionKind::Detected, first.process, first.mark, true);
         }
         if let Some(step_down) = facts.step_downs.last() {
@@ -135,8 +144,14 @@ impl TransitionTracker {
         if facts.step.acknowledged.is_some() {
             self.add(TransitionKind::Committed, process, now, true);
         }
-        let is_chosen = failover.and_then(|failover| failover.chosen) == Some(now);
-        if let Some(winner) = self.vote_winner(sim, process, is_chosen) {
+        let is_chosen = self.detector.awaits_winner()
+            && sim.members().voters.len() > 1
+            && facts
+                .step
+                .notes
+                .iter()
+                .any(|note| matches!(*note, Note::VoteSettled { leader, .. } if leader == process));
+        if let Some(winner) = self.vote_winner(winner, process, is_chosen) {
             self.add(TransitionKind::VoteWon, winner, now, true);
         }
         self.update_isr(sim);
@@ -162,11 +177,9 @@ impl TransitionTracker {
         }
     }
 
-    fn vote_winner(&mut self, sim: &dyn Simulation, process: ProcessId, is_chosen: bool) -> Option<ProcessId> {
-        let tenure_count = sim.facts().tenures().len();
-        if std::mem::replace(&mut self.tenure_count, tenure_count) < tenure_count {
-            let announced = self.chosen.take();
-            return sim.facts().last_elected().filter(|&leader| Some(leader) != announced);
+    fn vote_winner(&mut self, elected: Option<ProcessId>, process: ProcessId, is_chosen: bool) -> Option<ProcessId> {
+        if elected.is_some() {
+            return elected.filter(|_| elected != self.chosen.take());
         }
         is_chosen.then(|| *self.chosen.insert(process))
     }

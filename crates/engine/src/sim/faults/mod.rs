@@ -158,6 +158,13 @@ pub enum Fault {
     ChangeSetting(SettingScope, u8, Value),
 }
 
+impl Fault {
+    /// The process that can refuse the action. A change of one member goes to a server, not to that member.
+    pub fn recipient(&self) -> Option<Target> {
+        if let Fault::ChangeMember(_, _, server) = *self { Some(server) } else { self.target() }
+    }
+}
+
 /// Whether an action was injected by the scenario's script or by the user.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Initiator {

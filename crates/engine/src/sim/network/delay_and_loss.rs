@@ -27,6 +27,9 @@ pub struct NetworkConfig {
 impl NetworkConfig {
     /// The key of the `loss` setting.
     pub const LOSS_KEY: u8 = 3;
+    pub(crate) const LATENCY_KEY: u8 = 0;
+    pub(crate) const TAIL_KEY: u8 = 1;
+    pub(crate) const DISK_KEY: u8 = 5;
 }
 
 impl Default for NetworkConfig {
@@ -75,6 +78,8 @@ pub struct Link {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Delivery {
     Arrives(Micros),
+    /// The message arrives, after its connection has resent a lost packet.
+    Resent(Micros),
     /// The message arrives twice, at these times.
     Duplicated(Micros, Micros),
     Lost(LossReason),
@@ -105,9 +110,9 @@ impl Link {
                 if self.cut || self.backoff.is_some() {
                     return Delivery::Stalled;
                 }
-                let mut arrives_at = now + sample_latency(&mut self.rng, latency, config);
+                let arrives_at = now + sample_latency(&mut self.rng, latency, config);
                 if !config.tcp && self.rng.bernoulli(loss) {
-                    arrives_at += MIN_RTO;
+                    return Delivery::Resent(self.arrive_in_order(arrives_at + MIN_RTO, config));
                 }
                 Delivery::Arrives(self.arrive_in_order(arrives_at, config))
             }

@@ -2,8 +2,10 @@
 
 use super::delay_and_loss::Delivery;
 use super::message::{FieldValues, Shape};
+use super::tcp::MIN_RTO;
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::event_queue::{QueueEntry, QueueItem};
+use crate::sim::journal::Culprit;
 use crate::sim::protocol::Transport;
 use crate::sim::{
     END_OF_TIME, EventId, EventKind, FIRST_STORE_KIND, HOUR, Kernel, LossReason, MessageId, MessageRef, Micros,
@@ -63,8 +65,9 @@ pub struct Disruption {
 }
 
 /// Drops matching messages as they are sent.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DropFilter {
+    pub action: Culprit,
     pub kind: Option<u8>,
     pub from: Option<Target>,
     pub to: Option<Target>,
@@ -73,8 +76,9 @@ pub struct DropFilter {
 }
 
 /// Delays matching messages as they are sent.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DelayFilter {
+    pub action: Culprit,
     pub kind: Option<u8>,
     pub from: Option<Target>,
     pub to: Option<Target>,
@@ -112,10 +116,9 @@ impl Kernel {
         let overflows = is_tcp && !self.admit_to_tcp(from, to);
         let (delivery, nth) = self.network.plan_delivery(from, to, transport, self.now.saturating_add(extra_delay));
         // Without TCP, a cut connection can't be reset, so its messages can't be dropped.
-        let is_dropped = (is_tcp || delivery != Delivery::Stalled)
-            && !self.drop_filters.is_empty()
-            && self.should_drop(&MessageRef { from, to, nth, kind, values });
-        let delivery = if is_dropped {
+        let may_drop = !self.drop_filters.is_empty() && (is_tcp || delivery != Delivery::Stalled);
+        let filter = if may_drop { self.drop_filter_for(&MessageRef { from, to, nth, kind, values }) } else { None };
+        let delivery = if filter.is_some() {
             Delivery::Lost(LossReason::Dropped)
         } else if overflows {
             Delivery::Lost(LossReason::ConnectionReset)
@@ -126,12 +129,14 @@ impl Kernel {
         self.message_counts_mut(kind).sent += 1;
         self.changes.network = true;
         let (arrives_at, loss) = match delivery {
-            Delivery::Arrives(at) | Delivery::Duplicated(at, _) => (Some(at), None),
+            Delivery::Arrives(at) | Delivery::Resent(at) | Delivery::Duplicated(at, _) => (Some(at), None),
             Delivery::Lost(reason) => (None, Some(reason)),
             Delivery::Stalled => (None, None),
         };
         if let Delivery::Duplicated(_, duplicate_at) = delivery {
             self.note_latency(&message, duplicate_at - self.now);
+        } else if let Delivery::Resent(at) = delivery {
+            self.journal_resend(from, to, MIN_RTO, at);
         }
         match arrives_at {
             Some(at) => self.note_latency(&message, at - self.now),
@@ -156,12 +161,21 @@ impl Kernel {
         if let Some(reason) = loss {
             self.message_counts_mut(kind).lost += 1;
             let (low, high) = self.network.latency(from, to);
-            self.record_lost(Flight { arrives_at: self.now + low.midpoint(high), ..flight }, reason);
+            let flight = Flight { arrives_at: self.now + low.midpoint(high), ..flight };
+            self.record_lost(flight, reason);
+            if let Some(index) = filter {
+                self.apply_drop_filter(index, flight);
+            } else if reason == LossReason::Random && self.history.is_enabled() {
+                self.journal_loss(flight, self.cause_of_packet_loss(from, to));
+            }
             return [None, None];
         }
         let index = self.allocate_flight(flight);
         if let Some(at) = arrives_at {
             self.queue.push(at, QueueItem::Arrival { flight: index });
+            if self.has_slowdowns() {
+                self.journal_transit(index, at);
+            }
         }
         let Delivery::Duplicated(_, arrives_at) = delivery else { return [Some(index), None] };
         let duplicate = self.schedule_flight(Flight { arrives_at, ..self.flights[index as usize] });
@@ -215,19 +229,23 @@ impl Kernel {
 
     /// The extra delay that injected faults add to a message: the longest of the matching delay filters, or 0.
     pub(super) fn injected_delay(&self, message: &MessageRef) -> Micros {
-        let matching =
-            self.delay_filters.iter().filter(|filter| self.matches(message, filter.kind, filter.from, filter.to));
-        matching.map(|filter| filter.delay).max().unwrap_or(0)
+        self.delay_filter_for(message).map_or(0, |filter| filter.delay)
     }
 
-    fn should_drop(&mut self, message: &MessageRef) -> bool {
-        let hit =
-            self.drop_filters.iter().position(|filter| self.matches(message, filter.kind, filter.from, filter.to));
-        let Some(index) = hit else { return false };
+    pub(in crate::sim) fn delay_filter_for(&self, message: &MessageRef) -> Option<&DelayFilter> {
+        let matching = self.delay_filters.iter().filter(|it| self.matches(message, it.kind, it.from, it.to));
+        matching.max_by_key(|filter| filter.delay)
+    }
+
+    fn drop_filter_for(&self, message: &MessageRef) -> Option<usize> {
+        self.drop_filters.iter().position(|filter| self.matches(message, filter.kind, filter.from, filter.to))
+    }
+
+    fn apply_drop_filter(&mut self, index: usize, flight: Flight) {
+        self.journal_loss(flight, self.drop_filters[index].action.clone());
         if self.drop_filters[index].once {
             self.drop_filters.remove(index);
         }
-        true
     }
 
     /// Whether a message has the given kind, sender and receiver. `None` matches anything.
@@ -243,12 +261,6 @@ impl Kernel {
         }
         let flight = Flight { state: FlightState::Lost(reason), lost_at: self.now, ..flight };
         self.recently_lost.push_back(flight);
-        if self.history.is_enabled()
-            && matches!(reason, LossReason::Random | LossReason::Dropped)
-            && flight.message.kind < FIRST_STORE_KIND
-        {
-            self.facts.failovers.get_or_insert_default().log.record_loss(flight);
-        }
         self.changes.network = true;
     }
 

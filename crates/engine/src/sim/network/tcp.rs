@@ -64,7 +64,7 @@ impl Kernel {
     /// Stalls the link if the next message's packet is lost. Returns false if the backlog has no room for the message.
     pub(super) fn admit_to_tcp(&mut self, from: ProcessId, to: ProcessId) -> bool {
         if self.network.link(from, to).backoff.is_none() && self.network.loses_packet(from, to) {
-            self.back_off(from, to);
+            self.back_off(from, to, false);
         }
         let link = self.network.link_mut(from, to);
         let Some(backoff) = &mut link.backoff else { return true };
@@ -81,7 +81,7 @@ impl Kernel {
 
     /// Schedules the next retransmission. Linux sends a tail loss probe after about one timeout, and only then starts
     /// the timeout that doubles. Each later wait is therefore as long as the whole stall so far.
-    fn back_off(&mut self, from: ProcessId, to: ProcessId) -> &mut Backoff {
+    fn back_off(&mut self, from: ProcessId, to: ProcessId, owes_reset: bool) {
         let now = self.now;
         let out = self.network.latency(from, to);
         let back = self.network.latency(to, from);
@@ -89,10 +89,12 @@ impl Kernel {
         let is_severed = self.network.is_severed(from, to);
         let first = Backoff { since: now, retry_at: now, backlog: 0, follows_cut: false, owes_reset: false };
         let backoff = self.network.link_mut(from, to).backoff.get_or_insert(first);
+        backoff.owes_reset |= owes_reset;
         backoff.follows_cut |= is_severed;
         backoff.retry_at = now + (now - backoff.since).max(MIN_RTO + round_trip).min(MAX_RTO);
         self.queue.push(backoff.retry_at, QueueItem::Retransmit { from, to });
-        backoff
+        let Backoff { since, retry_at, .. } = *backoff;
+        self.journal_resend(from, to, retry_at - since, retry_at);
     }
 
     /// Handles a retransmission timeout, as a step of its own. Returns false if the sender gives up.
@@ -102,7 +104,7 @@ impl Kernel {
         let note = if gives_up {
             Note::ConnectionTimedOut { peer }
         } else if self.network.loses_packet(from, peer) {
-            self.back_off(from, peer);
+            self.back_off(from, peer, false);
             Note::RetransmissionLost { peer }
         } else {
             self.network.link_mut(from, peer).backoff = None;
@@ -144,7 +146,7 @@ impl Kernel {
     /// takes later messages for a stream without gaps.
     pub(crate) fn send_reset(&mut self, from: ProcessId, to: ProcessId) {
         if self.network.config.tcp && self.network.is_cut(from, to) {
-            self.back_off(from, to).owes_reset = true;
+            self.back_off(from, to, true);
         }
         self.send_link_change(from, to, false);
     }

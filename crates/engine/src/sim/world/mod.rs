@@ -13,8 +13,8 @@ use super::dirty_flags::Changes;
 use super::effects::{EffectOf, Effects};
 use super::event::EventId;
 use super::event_queue::QueueItem;
-use super::facts::RecordedFacts;
 use super::faults::LinkConfig;
+use super::journal::Reader;
 use super::kernel::Kernel;
 use super::network::message::Message;
 use super::protocol::{Disk, Protocol, ProtocolSettings, WriteId};
@@ -126,6 +126,7 @@ pub struct World<P: Protocol> {
     checks_enabled: bool,
     effects: Vec<EffectOf<P>>,
     instant_writes: VecDeque<WriteId>,
+    new_reader: Option<fn() -> Box<dyn Reader>>,
 }
 
 impl<P: Protocol> World<P> {
@@ -145,11 +146,17 @@ impl<P: Protocol> World<P> {
             checks_enabled: true,
             effects: Vec::new(),
             instant_writes: VecDeque::new(),
+            new_reader: None,
             config,
         };
         world.kernel.labels = world.config.labels.clone();
         world.initialize();
         world
+    }
+
+    /// Gives the journal a reader, whenever the run has a history.
+    pub fn with_reader(self, new_reader: fn() -> Box<dyn Reader>) -> World<P> {
+        World { new_reader: Some(new_reader), ..self }
     }
 
     /// Applies the initial configuration and starts the processes.
@@ -372,19 +379,32 @@ impl<P: Protocol> World<P> {
 
     #[inline]
     fn update_facts(&mut self) {
-        if self.kernel.history.is_enabled() && self.kernel.facts.needs_update(&self.kernel, self.message_kinds()) {
-            self.record_facts(RecordedFacts::update);
-        }
-        if self.kernel.tracks_transitions {
-            self.record_facts(RecordedFacts::update_transitions);
+        if self.kernel.history.is_enabled() {
+            let is_eventful = self.kernel.facts.needs_update(&self.kernel, self.message_kinds());
+            if is_eventful || self.kernel.facts.is_reader_attentive || self.kernel.tracks_transitions {
+                self.record_facts(is_eventful);
+            }
         }
     }
 
+    /// Each part leaves the kernel for its update, because it reads the rest of the run.
     #[inline(never)]
-    fn record_facts(&mut self, update: fn(&mut RecordedFacts, &dyn Simulation)) {
-        let mut facts = std::mem::take(&mut self.kernel.facts);
-        update(&mut facts, self);
-        self.kernel.facts = facts;
+    fn record_facts(&mut self, is_eventful: bool) {
+        if is_eventful {
+            let mut facts = std::mem::take(&mut self.kernel.facts);
+            facts.update(self);
+            self.kernel.facts = facts;
+        }
+        if self.kernel.tracks_transitions {
+            let mut transitions = self.kernel.facts.transitions.take().unwrap_or_default();
+            transitions.update(self);
+            self.kernel.facts.transitions = Some(transitions);
+        }
+        if let Some(new_reader) = self.new_reader.filter(|_| is_eventful || self.kernel.facts.is_reader_attentive) {
+            let mut reader = self.kernel.facts.reader.take().unwrap_or_else(new_reader);
+            self.kernel.facts.is_reader_attentive = reader.read(self);
+            self.kernel.facts.reader = Some(reader);
+        }
     }
 
     #[inline]

@@ -1,8 +1,8 @@
 //! Implements `Simulation` for `World`.
 
 use super::World;
-use crate::sim::facts::failovers::FailoverRules;
 use crate::sim::history::History;
+use crate::sim::journal::FailoverRules;
 use crate::sim::legend::LegendItem;
 use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::Transport;

@@ -3,6 +3,7 @@
 use super::{HeldMessage, World};
 use crate::sim::cluster::term_and_role::{Role, RoleState};
 use crate::sim::event_queue::QueueItem;
+use crate::sim::journal::Mark;
 use crate::sim::network::message::Message;
 use crate::sim::protocol::{Disk, LinkChange, Protocol, ProtocolSettings, Timer, Transport, WriteId};
 use crate::sim::{
@@ -118,7 +119,7 @@ impl<P: Protocol> World<P> {
         let process = self.kernel.topology.process_at(slot);
         let state = self.kernel.timers.state(slot, timer);
         let cause = state.map(|state| state.set_by);
-        self.kernel.facts.step.timer_set_at = state.map_or(0, |state| state.set_at);
+        self.kernel.facts.step.timer_set = state.map_or(Mark::default(), |it| Mark { at: it.set_at, event: it.set_by });
         self.kernel.begin_step(process, EventKind::TimerFired { timer }, cause);
         self.kernel.timers.mark_fired(slot, timer);
         self.dispatch(slot, |instance, fx| instance.on_timer(P::Timer::from_number(timer), fx));
@@ -247,6 +248,7 @@ impl<P: Protocol> World<P> {
         runtime.disk_free_at = runtime.disk_free_at.max(self.kernel.now + latency);
         let item = QueueItem::DiskWrite { slot: slot as u8, incarnation: runtime.incarnation };
         self.kernel.queue.push(runtime.disk_free_at, item);
+        self.kernel.journal_disk_write(slot, latency);
         let cause = self.kernel.step_event();
         self.pending_io[slot].writes.push_back((write_id, record, cause));
     }

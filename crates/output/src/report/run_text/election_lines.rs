@@ -99,7 +99,8 @@ impl ElectionLines {
         }
     }
 
-    /// Says when a node that campaigned, restarted or stepped down has found a leader.
+    /// Says when a node that campaigned, restarted or stepped down has found a leader. Without a quorum to name the
+    /// supporters, this lists every follower.
     pub fn record_event(&mut self, simulation: &dyn Simulation, event: &Event, lines: &mut Lines) {
         match event.kind {
             EventKind::Sent { message, loss, .. } => {
@@ -116,7 +117,7 @@ impl ElectionLines {
             EventKind::Started { .. } if event.at > 0 => self.unsettled = self.unsettled | node.into(),
             EventKind::RoleChanged(state) => match (state.role, state.leader) {
                 (Role::Leader, _) => self.unsettled = self.unsettled - node.into(),
-                (Role::Follower, Some(_)) if self.unsettled.contains(node) => {
+                (Role::Follower, Some(_)) if self.unsettled.contains(node) || !simulation.has_node_quorums() => {
                     self.unsettled = self.unsettled - node.into();
                     self.add_to_group(event.at, (node, false), state.leader, lines);
                 }

@@ -1,8 +1,8 @@
 //! The failovers with which `run --text` begins, in the same rows as in the web app.
 
 use super::{Row, describe_period, format_rows};
+use conclave_engine::accounts::failover::Failover;
 use conclave_engine::sim::Simulation;
-use conclave_engine::sim::facts::failovers::Failover;
 use conclave_text::failover::tell;
 use conclave_text::{Words, format_number, printable, t};
 
@@ -11,7 +11,7 @@ const FAILOVERS_PER_END: usize = 3;
 
 /// One section for each failover. An uneventful first election gets one only if no other failover follows.
 pub(super) fn describe_failovers(words: &Words, sim: &dyn Simulation) -> Vec<String> {
-    let failovers = sim.facts().failovers();
+    let failovers = sim.accounts().failovers();
     let omitted = FAILOVERS_PER_END + 1..failovers.len().saturating_sub(FAILOVERS_PER_END);
     let mut sections = Vec::new();
     for (number, failover) in failovers.iter().enumerate() {

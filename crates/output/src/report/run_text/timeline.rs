@@ -10,9 +10,7 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{
-    Action, Event, EventId, EventKind, Job, LedgerEntry, Micros, ProcessId, Simulation, WriteOutcome,
-};
+use conclave_engine::sim::{Event, EventId, EventKind, Job, LedgerEntry, Micros, ProcessId, Simulation, WriteOutcome};
 use conclave_text::messages::captions::quote;
 use conclave_text::messages::store_writes::{describe_corruption, describe_outcome};
 use conclave_text::{
@@ -132,9 +130,13 @@ impl Timeline {
                     at: event.at,
                     name,
                     is_request,
-                    target: event.process,
-                    text: action
-                        .map_or(line.text, |one| describe_action(words, simulation, &resolve_roles(simulation, one))),
+                    target: action
+                        .filter(|one| one.fault.changes_members())
+                        .and_then(|one| simulation.resolve(one.fault.recipient()?))
+                        .unwrap_or(event.process),
+                    text: simulation
+                        .current_action()
+                        .map_or(line.text, |it| describe_action(words, simulation, &it.action)),
                     ignored_because,
                 });
             }
@@ -214,10 +216,4 @@ impl Timeline {
         self.push_captions_before(Micros::MAX);
         self.lines.finish()
     }
-}
-
-fn resolve_roles(simulation: &dyn Simulation, action: &Action) -> Action {
-    let mut action = action.clone();
-    action.resolve_roles(simulation);
-    action
 }

@@ -123,7 +123,7 @@ fn the_users_own_failover_leaves_time_to_read_who_noticed() {
     run.apply_action(Fault::Crash(Target::Leader));
     let mut pacer = run.election_pacer(false, true);
     let mut shown = 0;
-    while let Some(failover) = run.sim().facts().latest_failover().filter(|failover| failover.win.is_none()) {
+    while let Some(failover) = run.sim().accounts().latest_failover().filter(|failover| failover.win.is_none()) {
         shown += if failover.detection.is_some() { SECOND / 60 } else { 0 };
         run.advance(SECOND / 60, 1, Some(&mut pacer));
     }

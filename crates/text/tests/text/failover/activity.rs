@@ -1,9 +1,9 @@
 //! While an election is disrupted, the story describes what the nodes are doing at that moment.
 
 use super::helpers::{CLUSTERS, assert_tells, assert_well_formed, full_text, play, step_until, words};
+use conclave_engine::accounts::failover::{Activity, PhaseKind};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::facts::Standing;
-use conclave_engine::sim::facts::failovers::{Activity, PhaseKind};
 use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{Fault, MILLISECOND, Pcg, SECOND, Target};
 use conclave_test_support::cluster::n;
@@ -24,7 +24,7 @@ fn the_wait_for_an_absent_winner_is_told_while_it_lasts_and_is_a_phase() {
             state.waits_for == [fourth] || state.proposed_leader.is_some_and(|vote| vote.candidate == fourth)
         });
         player.apply_action(fault(Target::Process(fourth)));
-        step_until(&mut player, |sim| sim.facts().failovers()[1].current_stall().is_some());
+        step_until(&mut player, |sim| sim.accounts().failovers()[1].current_stall().is_some());
         assert_eq!(title(&player), "Waiting for N4 to lead");
         assert_tells(&player, &["N4, so the nodes that expect N4 to lead will wait"]);
         player.advance(20 * SECOND);
@@ -39,7 +39,7 @@ fn candidates_without_a_quorum_get_one_title_and_the_row_names_the_node_that_can
     let script = "at: 5s, partition: [[1, 2], [3, 4, 5]]; at: 5s, cut: {from: 3, to: 4}";
     for (cluster, at) in [("paxos, first_leader: 1", "5450ms"), ("raft, first_leader: 1", "5100ms")] {
         let mut player = play(cluster, &format!("{script}; at: {at}, timeout_now: 4"), 5);
-        step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| !it.attempts.is_empty()));
+        step_until(&mut player, |sim| sim.accounts().failovers().get(1).is_some_and(|it| !it.attempts.is_empty()));
         for _ in 0..25 {
             assert!(title(&player).ends_with("can't reach a quorum"), "{cluster}: {}", title(&player));
             assert_tells(&player, &["No winner yet. N5 will"]);
@@ -57,8 +57,12 @@ fn a_ring_whose_election_has_died_out_waits_for_a_timeout() {
     player.advance(SECOND);
     assert_tells(&player, &["only a timeout starts an election"]);
     player.advance(10 * SECOND);
-    let facts = player.sim().facts();
-    let longest = facts.phases(&facts.failovers()[1]).into_iter().max_by_key(|phase| phase.until - phase.from);
+    let longest = player
+        .sim()
+        .accounts()
+        .phases(&player.sim().accounts().failovers()[1])
+        .into_iter()
+        .max_by_key(|phase| phase.until - phase.from);
     assert_eq!(longest.unwrap().kind, PhaseKind::Retry);
 }
 
@@ -68,16 +72,16 @@ fn a_node_that_stops_after_it_has_started_an_election_is_still_the_one_that_noti
     for cluster in &CLUSTERS[..6] {
         for seed in 1..=6 {
             let mut player = play(&format!("{cluster}, seed: {seed}"), "at: 5s, pause: leader", 5);
-            step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+            step_until(&mut player, |sim| sim.accounts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
             let sim = player.sim();
-            let detection = sim.facts().failovers()[1].detection.unwrap();
+            let detection = sim.accounts().failovers()[1].detection.unwrap();
             if sim
                 .messages_in_flight()
                 .any(|it| it.message.from == detection.process && sim.node(it.message.to).is_up())
             {
                 player.apply_action(Fault::Crash(Target::Process(detection.process)));
                 player.advance(10 * SECOND);
-                assert_eq!(player.sim().facts().failovers()[1].detection, Some(detection), "{cluster}, seed {seed}");
+                assert_eq!(player.sim().accounts().failovers()[1].detection, Some(detection), "{cluster}, seed {seed}");
                 checked += 1;
             }
         }
@@ -109,9 +113,14 @@ fn a_missing_quorum_names_the_stopped_nodes_of_a_group_that_is_large_enough() {
 #[test]
 fn the_time_after_a_client_steps_down_is_no_takeover_while_it_keeps_its_session() {
     let player = play("zookeeper, seed: 10", "at: 1374ms, pause: S3", 3);
-    let facts = player.sim().facts();
-    let kinds: Vec<_> = facts.phases(&facts.failovers()[1]).iter().map(|phase| phase.kind).collect();
-    assert_eq!(kinds, [PhaseKind::Service]);
+    let kinds: Vec<_> = player
+        .sim()
+        .accounts()
+        .phases(&player.sim().accounts().failovers()[1])
+        .iter()
+        .map(|phase| phase.kind)
+        .collect();
+    assert_eq!(kinds, [PhaseKind::StillLeading, PhaseKind::Service]);
 }
 
 #[test]
@@ -119,16 +128,16 @@ fn no_node_wins_before_the_timeout_that_an_idle_cluster_is_said_to_need() {
     for cluster in &CLUSTERS[..6] {
         for seed in 1..=sweep::size(12, 120) {
             let mut player = play(&format!("{cluster}, seed: {seed}"), "at: 5s, pause: leader", 5);
-            step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+            step_until(&mut player, |sim| sim.accounts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
             player.advance(Pcg::new(seed, 3).between(0, 60 * MILLISECOND));
             let victims = if player.sim().has_node_quorums() { &[4][..] } else { &[2, 4] };
             for &victim in victims {
                 player.apply_action(Fault::Crash(Target::Process(n(victim))));
             }
             let mut earliest_win = 0;
-            while let Some(activity) = player.sim().facts().activity(&player.sim().facts().failovers()[1]) {
+            while let Some(activity) = player.sim().accounts().activity(&player.sim().accounts().failovers()[1]) {
                 if activity == Activity::Idle {
-                    earliest_win = player.sim().facts().next_timeout().map_or(0, |(due_at, _)| due_at);
+                    earliest_win = player.sim().accounts().next_timeout().map_or(0, |(due_at, _)| due_at);
                 }
                 assert!(player.now() < 60 * SECOND, "{cluster}, seed {seed}");
                 player.advance(2 * MILLISECOND);
@@ -171,7 +180,7 @@ fn the_story_agrees_with_the_standings_when_faults_strike_during_the_election() 
             let mut player = play(&format!("{cluster}, seed: {seed}"), "at: 5s, crash: leader", 5);
             let mut rng = Pcg::new(seed, 2);
             let timeout = player.sim().failover_rules().timeout;
-            step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+            step_until(&mut player, |sim| sim.accounts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
             player.advance(rng.between(0, timeout / 4) >> rng.between(0, 4));
             let sim = player.sim();
             let running = sim.nodes().filter(|node| node.is_up());

@@ -1,7 +1,7 @@
 //! Failovers among nodes that elect their own leader, and cases that every algorithm shares.
 
 use super::helpers::{CLUSTERS, assert_tells, assert_well_formed, play, step_until, words};
-use conclave_engine::sim::facts::failovers::{Means, Problem, Silence};
+use conclave_engine::accounts::failover::{Means, Problem, Silence};
 use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{Fault, MessageSelector, ProcessId, ResumeOrder, SECOND, Target};
 use conclave_text::headline::{Severity, headline};
@@ -13,7 +13,7 @@ fn every_first_election_has_an_account_and_leaves_one_sentence() {
         let player = play(cluster, "", 10);
         let leader = player.sim().leader().unwrap();
         assert_tells(&player, &["The cluster started.", &format!("\n{leader} ")]);
-        assert_eq!(player.sim().facts().failovers().len(), 1, "{cluster}");
+        assert_eq!(player.sim().accounts().failovers().len(), 1, "{cluster}");
         let at_rest = headline(&words(&player), player.sim());
         assert!(at_rest.account.is_none() && !at_rest.details.contains(". "), "{at_rest:?}");
     }
@@ -47,9 +47,9 @@ fn split_votes_share_one_row() {
 fn packet_loss_is_named_when_it_deposes_a_healthy_leader() {
     for cluster in ["raft", "paxos", "bully", "lease", "kafka"] {
         let mut player = play(&format!("{cluster}, network: {{loss: 50%}}"), "", 0);
-        step_until(&mut player, |sim| sim.facts().failovers().len() > 12);
+        step_until(&mut player, |sim| sim.accounts().failovers().len() > 12);
         assert_well_formed(&player);
-        for failover in &player.sim().facts().failovers()[1..] {
+        for failover in &player.sim().accounts().failovers()[1..] {
             let problem = failover.cause.problem;
             let is_loss =
                 matches!(problem, Problem::Unheard(_, Silence::Lost(_)) | Problem::Unanswered(Silence::Lost(_)));
@@ -60,7 +60,7 @@ fn packet_loss_is_named_when_it_deposes_a_healthy_leader() {
         }
     }
     let mut player = play("raft, network: {loss: 35%}", "", 0);
-    step_until(&mut player, |sim| sim.facts().failovers().len() > 1);
+    step_until(&mut player, |sim| sim.accounts().failovers().len() > 1);
     assert_tells(&player, &["The network lost packets.", " lost.", "Its timer ran out"]);
 }
 
@@ -110,7 +110,7 @@ fn a_handover_is_not_called_a_failure() {
     ] {
         let player = play(cluster, &format!("at: 5s, {action}"), 15);
         assert_tells(&player, &["The scenario told ", "planned handover"]);
-        assert!(player.sim().facts().latest_failover().unwrap().ended.is_some(), "{cluster}");
+        assert!(player.sim().accounts().latest_failover().unwrap().ended.is_some(), "{cluster}");
     }
     assert_tells(&play("raft", "at: 5s, timeout_now: 1", 6), &["forced N1 to time out", "N2 was healthy", "N1 won"]);
 }
@@ -144,7 +144,7 @@ fn the_higher_id_prevails_after_a_heal() {
             assert_eq!(headline(&words(&player), player.sim()).severity, Severity::SplitBrain);
             player.advance(6 * SECOND);
             assert_tells(&player, &["healed the network", "N4 won", "highest ID", "Two nodes led at once"]);
-            assert_eq!(player.sim().facts().failovers().len(), 4, "{cluster}, {heal_ms}");
+            assert_eq!(player.sim().accounts().failovers().len(), 4, "{cluster}, {heal_ms}");
         }
     }
     assert_tells(
@@ -230,10 +230,10 @@ fn a_missing_node_is_mentioned_only_if_it_might_have_won() {
     for cluster in ["zab", "bully", "ring"] {
         assert_tells(
             &play(cluster, "at: 3s, crash: 4; at: 6s, crash: 5", 12),
-            &["crashed leader N5.", "N3 won", "N4 (down)"],
+            &["crashed leader N5.", "N3 won", "N4 ", "(down)"],
         );
         let player = play(cluster, "at: 3s, crash: 1; at: 6s, crash: 5", 12);
-        assert_eq!(player.sim().facts().latest_failover().unwrap().win.as_ref().unwrap().absent, []);
+        assert_eq!(player.sim().accounts().latest_failover().unwrap().win.as_ref().unwrap().absent, []);
     }
 }
 
@@ -244,7 +244,7 @@ fn the_last_messages_of_a_leader_are_no_detection() {
         step_until(&mut player, |sim| sim.node(ProcessId::Node(4)).is_leader());
         player.apply_action(Fault::Pause(Target::Process(ProcessId::Node(4))));
         step_until(&mut player, |sim| sim.node(ProcessId::Node(3)).is_leader());
-        let failover = player.sim().facts().latest_failover().unwrap();
+        let failover = player.sim().accounts().latest_failover().unwrap();
         let detection = failover.detection.unwrap();
         let has_waited = player.now() - failover.began.at > player.sim().failover_rules().timeout;
         assert_eq!(detection.means.id(), if has_waited { "timeout" } else { "already_electing" }, "{failover:?}");

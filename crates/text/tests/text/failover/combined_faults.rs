@@ -1,8 +1,8 @@
 //! Outcomes that take several faults to explain.
 
 use super::helpers::{assert_tells, play};
+use conclave_engine::accounts::failover::{Problem, Silence};
 use conclave_engine::sim::SECOND;
-use conclave_engine::sim::facts::failovers::{Problem, Silence};
 use conclave_test_support::cluster::n;
 
 #[test]
@@ -11,7 +11,7 @@ fn a_split_bully_election_blames_neither_winner() {
         let script = "at: 3s, crash: 4; at: 3s, cut: {from: 2, to: 3}; at: 3s, crash: 5";
         let mut player = play(&format!("bully, seed: {seed}"), script, 3);
         player.advance_until(2_000_000, &|sim| sim.facts().has_split_brain());
-        assert_tells(&player, &["won first", "couldn't reach N4 (down)", "so N2 and N3 each claimed the win."]);
+        assert_tells(&player, &["won first", "couldn't reach N4 and N5 (down)", "so N2 and N3 each claimed the win."]);
     }
 }
 
@@ -57,7 +57,7 @@ fn zab_names_the_server_that_the_votes_converge_on() {
 fn a_campaign_that_a_restart_gives_a_chance_counts_as_an_attempt() {
     let script = "at: 5s, crash: 1; at: 5s, crash: 2; at: 5s, crash: 3; at: 7s, timeout_now: 4; at: 7001ms, restart: 3";
     let player = play("paxos, first_leader: 1", script, 10);
-    assert_eq!(player.sim().facts().failovers()[1].attempts[0].began.at, 7 * SECOND);
+    assert_eq!(player.sim().accounts().failovers()[1].attempts[0].began.at, 7 * SECOND);
     assert_tells(&player, &["until the scenario restarted N3, and", "failed."]);
 }
 
@@ -71,7 +71,7 @@ fn zab_gives_the_reason_for_a_win_whose_voters_were_cut_off_after_voting() {
 fn a_cut_that_lasts_explains_a_timeout_better_than_a_pause_that_has_ended() {
     let script = "at: 5s, pause: 2; at: 5s, cut: {from: 1, to: 2}; at: 7s, resume: 2";
     let player = play("raft, first_leader: 1", script, 8);
-    assert_eq!(player.sim().facts().failovers()[1].cause.problem, Problem::Unheard(n(2), Silence::Cut));
+    assert_eq!(player.sim().accounts().failovers()[1].cause.problem, Problem::Unheard(n(2), Silence::Cut));
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn a_node_that_the_ring_skips_begins_new_failovers_that_name_the_cut() {
             for (from, to) in [(1, 2), (2, 3), (4, 1)] {
                 let script = format!("at: 3s, {fault}: 5; at: 3s, cut: {{from: {from}, to: {to}}}");
                 let player = play(&format!("ring, seed: {seed}"), &script, 15);
-                let failovers = player.sim().facts().failovers();
+                let failovers = player.sim().accounts().failovers();
                 let context = format!("seed {seed}, {script}");
                 assert!(failovers[1].ended.unwrap().at < 7 * SECOND && failovers.len() > 4, "{context}");
                 for failover in &failovers[2..] {

@@ -1,8 +1,8 @@
 //! Plays scenario files, and checks the accounts of their failovers.
 
+use conclave_engine::accounts::failover::PhaseKind;
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::facts::Standing;
-use conclave_engine::sim::facts::failovers::PhaseKind;
 use conclave_engine::sim::{Micros, SECOND, Simulation};
 use conclave_test_support::scenario_run::open_document;
 use conclave_text::Words;
@@ -47,7 +47,7 @@ pub fn full_text(account: &Account) -> String {
 #[track_caller]
 pub fn assert_tells(player: &Player, parts: &[&str]) {
     assert_well_formed(player);
-    let text = full_text(&tell(&words(player), player.sim(), player.sim().facts().latest_failover().unwrap()));
+    let text = full_text(&tell(&words(player), player.sim(), player.sim().accounts().latest_failover().unwrap()));
     let mut rest = text.as_str();
     for part in parts {
         let Some((_, after)) = rest.split_once(part) else { panic!("no \"{part}\" in its place in:\n{text}") };
@@ -60,7 +60,7 @@ pub fn assert_tells(player: &Player, parts: &[&str]) {
 pub fn assert_well_formed(player: &Player) {
     let sim = player.sim();
     let facts = sim.facts();
-    let failover = facts.latest_failover().unwrap();
+    let failover = sim.accounts().latest_failover().unwrap();
     let account = tell(&words(player), sim, failover);
     let context = || {
         format!(
@@ -82,16 +82,18 @@ pub fn assert_well_formed(player: &Player) {
         assert!(!title.starts_with(&format!("{} is the ", node.id())), "{title}, {}", context());
     }
 
-    let phases = facts.phases(failover);
+    let phases = sim.accounts().phases_from(failover, failover.began.at);
     let length = |is_counted: fn(PhaseKind) -> bool| -> Micros {
         phases.iter().filter(|phase| is_counted(phase.kind)).map(|phase| phase.until - phase.from).sum()
     };
     assert!(phases.windows(2).all(|pair| pair[0].until == pair[1].from), "{phases:?}");
-    assert_eq!(length(|_| true), failover.period().length(sim.now()), "{}", context());
-    let outage = facts.cost(failover).outage;
+    let whole: Micros = sim.accounts().phases(failover).iter().map(|phase| phase.until - phase.from).sum();
+    assert_eq!(whole, failover.period().length(sim.now()), "{}", context());
+    let outage = sim.accounts().cost(failover).outage;
     if outage > 0 || sim.has_node_quorums() {
         assert_eq!(length(|kind| kind != PhaseKind::StillLeading), outage, "{phases:?}, {}", context());
     }
-    let accounted: Micros = facts.failovers().iter().map(|failover| facts.cost(failover).outage).sum();
+    let accounted: Micros =
+        sim.accounts().failovers().iter().map(|failover| sim.accounts().cost(failover).outage).sum();
     assert_eq!(accounted, facts.outage_periods().total_between(0, sim.now()), "{}", context());
 }

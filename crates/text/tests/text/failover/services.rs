@@ -96,9 +96,12 @@ fn a_rival_that_lost_only_the_service_is_said_to_be_cut_off_from_it() {
 fn a_kafka_leader_without_its_controller_cannot_commit_once_a_replica_is_gone() {
     for fault in ["crash: 2", "pause: 4", "cut: {from: 1, to: 5}"] {
         let player = play("kafka", &format!("at: 5s, cut: {{from: 1, to: S1}}; at: 5300ms, {fault}"), 12);
-        let facts = player.sim().facts();
-        let failover = facts.latest_failover().unwrap();
-        assert_eq!(facts.cost(failover).without_replicas, failover.ended.unwrap().at - 5_300_000, "{fault}");
+        let failover = player.sim().accounts().latest_failover().unwrap();
+        assert_eq!(
+            player.sim().accounts().cost(failover).without_replicas,
+            failover.ended.unwrap().at - 5_300_000,
+            "{fault}"
+        );
         assert_tells(&player, &["No write could commit for"]);
     }
 }

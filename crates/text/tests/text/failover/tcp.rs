@@ -1,8 +1,8 @@
 //! The account of a failover names TCP's backoff where it costs time.
 
 use super::helpers::{CLUSTERS, assert_tells, assert_well_formed, play};
+use conclave_engine::accounts::failover::PhaseKind;
 use conclave_engine::sim::SECOND;
-use conclave_engine::sim::facts::failovers::PhaseKind;
 use conclave_test_support::sweep;
 use conclave_text::headline::describe_cuts;
 
@@ -19,8 +19,12 @@ fn a_slow_recovery_is_put_down_to_the_backoff() {
         assert!(describe_cuts(player.sim()).unwrap().ends_with("healed, but TCP has yet to retransmit."));
         player.advance(15 * SECOND);
         assert_tells(&player, &[win]);
-        let facts = player.sim().facts();
-        let backoff = facts.phases(&facts.failovers()[1]).into_iter().find(|phase| phase.kind == PhaseKind::Backoff);
+        let backoff = player
+            .sim()
+            .accounts()
+            .phases(&player.sim().accounts().failovers()[1])
+            .into_iter()
+            .find(|phase| phase.kind == PhaseKind::Backoff);
         assert!(backoff.is_some_and(|phase| phase.from == 16 * SECOND && phase.until > 19 * SECOND), "{algorithm}");
         assert_eq!(describe_cuts(player.sim()), None);
     }
@@ -30,7 +34,7 @@ fn a_slow_recovery_is_put_down_to_the_backoff() {
 fn a_late_claim_to_the_lease_is_not_a_failed_attempt() {
     let fields = "lease, nodes: 3, settings: { preset: patroni }, network: { transport: tcp, latency: [1ms, 3ms] }";
     let player = play(fields, "at: 25s, isolate: S1; at: 85s, heal: true", 180);
-    let failover = player.sim().facts().latest_failover().unwrap();
+    let failover = player.sim().accounts().latest_failover().unwrap();
     assert!(failover.win.is_some() && failover.defeats().count() == 0, "{:?}", failover.attempts);
 }
 
@@ -50,8 +54,7 @@ fn an_appointment_that_follows_an_outdated_one_keeps_its_reason() {
 fn the_backoff_explains_a_timeout_after_healing() {
     let fields = format!("zab, settings: {{ preset: zookeeper }}, {CLUSTER}");
     let player = play(&fields, "at: 6s, isolate: leader; at: 14s, heal: true", 20);
-    let facts = player.sim().facts();
-    let phase = facts.phases(facts.latest_failover().unwrap())[1];
+    let phase = player.sim().accounts().phases(player.sim().accounts().latest_failover().unwrap())[1];
     assert_eq!((phase.kind, phase.from), (PhaseKind::Backoff, 14 * SECOND));
 }
 

@@ -20,12 +20,12 @@ fn a_leader_that_is_lost_before_the_others_know_of_it_gets_a_failover_from_that_
             player.advance((seed + 1) * MILLISECOND);
             step_until(&mut player, |sim| !sim.facts().running_leaders().is_empty());
             let leader = player.sim().facts().last_elected().unwrap();
-            let (at, index) = (player.now(), player.sim().facts().failovers().len());
+            let (at, index) = (player.now(), player.sim().accounts().failovers().len());
             let fault = failures[seed as usize % 3](Target::Process(leader));
             player.apply_action(fault.clone());
             player.advance(5 * player.sim().failover_rules().timeout);
             assert_well_formed(&player);
-            let failover = &player.sim().facts().failovers()[index];
+            let failover = &player.sim().accounts().failovers()[index];
             let context = format!("{cluster}, seed {seed}: {failover:?}");
             assert_eq!((failover.previous, failover.began.at), (Some(leader), at), "{context}");
             assert_eq!(failover.cause.faults.all().last().unwrap().action.fault, fault, "{context}");
@@ -45,7 +45,7 @@ fn a_node_that_replaces_the_old_leader_without_hearing_of_the_new_one_is_a_secon
 #[test]
 fn a_node_that_never_hears_of_the_new_leader_names_the_link_to_that_leader() {
     let player = play("ring, seed: 1", "at: 1343ms, isolate: 5; at: 1343ms, cut: {from: 1, to: 4}", 4);
-    assert_tells(&player, &["cut the link between N1 and N4. N1 stopped hearing from N4"]);
+    assert_tells(&player, &["cut the link between N1 and N4. N1 didn't hear from N4"]);
 }
 
 #[test]
@@ -66,8 +66,13 @@ fn an_election_that_outlasts_its_winner_waits_for_that_node_and_needs_no_detecti
     for (seed, node) in [(5, "N4"), (10, "N3")] {
         let player = play(&format!("bully, seed: {seed}"), "at: 19ms, isolate: 5", 1);
         assert_tells(&player, &[&format!("{node} continued the previous election")]);
-        let facts = player.sim().facts();
-        let ids: Vec<_> = facts.phases(&facts.failovers()[1]).iter().map(|phase| phase.kind.id()).collect();
+        let ids: Vec<_> = player
+            .sim()
+            .accounts()
+            .phases(&player.sim().accounts().failovers()[1])
+            .iter()
+            .map(|phase| phase.kind.id())
+            .collect();
         assert_eq!(ids, ["unanswered"], "seed {seed}");
     }
 }
@@ -78,8 +83,8 @@ fn the_node_that_continues_an_election_is_running_and_takes_part_in_it() {
         for at in [5, 12, 19] {
             let script = format!("at: {at}ms, crash: 1; at: {at}ms, crash: 5");
             let mut player = play(&format!("bully, seed: {seed}"), &script, 0);
-            step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
-            let node = player.sim().node(player.sim().facts().failovers()[1].detection.unwrap().process);
+            step_until(&mut player, |sim| sim.accounts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+            let node = player.sim().node(player.sim().accounts().failovers()[1].detection.unwrap().process);
             assert!(node.is_up() && node.role() != Role::Follower, "seed {seed}, at {at} ms: {}", node.id());
         }
     }

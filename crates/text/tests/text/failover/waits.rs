@@ -1,8 +1,8 @@
 //! The waits that make up a failover, and what is told while they last.
 
 use super::helpers::{CLUSTERS, assert_tells, play, step_until, words};
+use conclave_engine::accounts::failover::{Phase, PhaseKind};
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::facts::failovers::{Phase, PhaseKind};
 use conclave_engine::sim::{Fault, MILLISECOND, SECOND, Target};
 use conclave_test_support::cluster::n;
 use conclave_text::failover::{RowKind, tell};
@@ -11,8 +11,7 @@ const PATRONI: &str = "lease, settings: {preset: patroni}";
 
 #[track_caller]
 fn phase(player: &Player, kind: PhaseKind) -> Phase {
-    let facts = player.sim().facts();
-    let phases = facts.phases(facts.latest_failover().unwrap());
+    let phases = player.sim().accounts().phases(player.sim().accounts().latest_failover().unwrap());
     *phases.iter().find(|phase| phase.kind == kind).unwrap_or_else(|| panic!("no {kind:?} in {phases:?}"))
 }
 
@@ -41,7 +40,7 @@ fn a_standby_waits_from_its_own_expiry_until_its_next_check() {
     let mut player = play("lease", "at: 5s, crash: leader", 7);
     let expiries = [1, 2, 3, 4, 5].map(|node| player.sim().inspect(n(node)).leader_expiry);
     player.advance(5 * SECOND);
-    let detection = player.sim().facts().latest_failover().unwrap().detection.unwrap();
+    let detection = player.sim().accounts().latest_failover().unwrap().detection.unwrap();
     let (_, expiry) = expiries[usize::from(detection.process.number()) - 1].unwrap();
     let wait = phase(&player, PhaseKind::Poll);
     assert_eq!((wait.from, wait.until), (expiry, detection.mark.at));
@@ -58,8 +57,9 @@ fn a_step_down_is_told_as_it_happens() {
     for cluster in ["lease", "zookeeper", PATRONI] {
         let mut player = play(cluster, "at: 5s, isolate: leader", 5);
         step_until(&mut player, |sim| sim.leader().is_none());
-        let account = tell(&words(&player), player.sim(), player.sim().facts().latest_failover().unwrap());
-        assert!(account.row(RowKind::Cause).unwrap().text.contains("stepped down on its own"), "{account:?}");
+        let account = tell(&words(&player), player.sim(), player.sim().accounts().latest_failover().unwrap());
+        let step_down = if cluster == PATRONI { "began to demote itself" } else { "stepped down on its own" };
+        assert!(account.row(RowKind::Cause).unwrap().text.contains(step_down), "{account:?}");
     }
 }
 
@@ -70,20 +70,25 @@ fn the_announced_timeout_is_the_one_that_runs_out() {
         for at in (5_000..5_400).step_by(23) {
             let mut player = play(cluster, &format!("{earlier}at: {at}ms, pause: leader"), 0);
             player.advance(at * MILLISECOND + 1);
-            while player.sim().facts().has_late_heartbeats(&player.sim().facts().failovers()[1]) {
+            while player.sim().accounts().has_late_heartbeats(&player.sim().accounts().failovers()[1]) {
                 player.advance(MILLISECOND);
             }
-            let announced = player.sim().facts().next_timeout();
+            let announced = player.sim().accounts().next_timeout();
             player.advance(5 * SECOND);
-            let detection = player.sim().facts().failovers()[1].detection.unwrap();
+            let detection = player.sim().accounts().failovers()[1].detection.unwrap();
             assert_eq!(announced, Some((detection.mark.at, detection.process)), "{cluster} at {at}");
         }
     }
 }
 
 fn phase_ids(player: &Player) -> Vec<&'static str> {
-    let facts = player.sim().facts();
-    facts.phases(facts.latest_failover().unwrap()).iter().map(|phase| phase.kind.id()).collect()
+    player
+        .sim()
+        .accounts()
+        .phases(player.sim().accounts().latest_failover().unwrap())
+        .iter()
+        .map(|phase| phase.kind.id())
+        .collect()
 }
 
 #[test]
@@ -100,7 +105,7 @@ fn an_obstacle_counts_only_once_it_costs_time() {
 #[test]
 fn a_broken_ring_is_blocked_until_its_repair_and_then_waits_for_a_timer() {
     let player = play("ring, nodes: 4", "at: 5s, cut: {from: 2, to: 3}; at: 5s, crash: 4; at: 12s, heal: true", 20);
-    assert_eq!(phase_ids(&player), ["blocked", "retry", "election"]);
+    assert_eq!(phase_ids(&player), ["detection", "election", "blocked", "retry", "election"]);
     assert_tells(&player, &["Blocked for 5,059 ms"]);
 }
 
@@ -124,7 +129,7 @@ fn the_current_row_moves_from_the_detection_to_the_election() {
     let mut player = play("zab", "at: 5s, crash: leader", 5);
     let current = [1, 15, 100].map(|ms| {
         player.advance(ms * MILLISECOND);
-        let account = tell(&words(&player), player.sim(), player.sim().facts().latest_failover().unwrap());
+        let account = tell(&words(&player), player.sim(), player.sim().accounts().latest_failover().unwrap());
         account.rows.iter().rfind(|row| !row.is_routine).unwrap().kind
     });
     assert_eq!(current, [RowKind::Cause, RowKind::Detection, RowKind::Win]);
@@ -135,10 +140,10 @@ fn the_last_renewal_and_the_timeout_add_up_to_the_wait() {
     for cluster in ["lease", "zookeeper", "kafka", PATRONI] {
         for at in (15_000..15_600).step_by(67) {
             let player = play(cluster, &format!("at: {at}ms, crash: leader"), 50);
-            let countdown = &player.sim().facts().latest_failover().unwrap().countdown;
+            let countdown = &player.sim().accounts().latest_failover().unwrap().countdown;
             let expiry = countdown.from.unwrap() + player.sim().failover_rules().timeout;
             assert!(expiry.abs_diff(phase(&player, PhaseKind::Detection).until) < MILLISECOND, "{cluster} at {at}");
-            assert!(!countdown.has_restarted, "{cluster} at {at}");
+            assert!(countdown.restarted_by.is_none(), "{cluster} at {at}");
         }
     }
     assert_tells(&play(PATRONI, "at: 15s, crash: leader", 50), &["before the fault", "30 s leader key expired"]);
@@ -156,8 +161,8 @@ fn a_service_that_restarts_is_not_said_to_have_seen_a_renewal() {
 #[test]
 fn a_claim_in_flight_is_not_a_wait_to_retry() {
     let mut player = play("lease", "at: 5s, crash: leader", 5);
-    step_until(&mut player, |sim| sim.facts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
-    let claimant = player.sim().facts().failovers()[1].detection.unwrap().process;
+    step_until(&mut player, |sim| sim.accounts().failovers().get(1).is_some_and(|it| it.detection.is_some()));
+    let claimant = player.sim().accounts().failovers()[1].detection.unwrap().process;
     player.apply_action(Fault::Crash(Target::Process(claimant)));
     player.advance(15 * SECOND);
     assert_tells(&player, &["was chosen, but never took over", &format!("the lease granted to {claimant}")]);
@@ -175,7 +180,12 @@ fn the_wait_for_a_check_of_the_lease_remains_a_phase_if_that_standby_then_fails(
 fn many_waits_for_replies_merge_into_one_phase() {
     let script = "at: 2988ms, pause: 5; at: 3597ms, isolate: 2; at: 4267ms, cut: {from: 4, to: 3}";
     let player = play("ring, seed: 9", script, 5);
-    let facts = player.sim().facts();
-    let ids: Vec<_> = facts.phases(&facts.failovers()[1]).iter().map(|phase| phase.kind.id()).collect();
+    let ids: Vec<_> = player
+        .sim()
+        .accounts()
+        .phases(&player.sim().accounts().failovers()[1])
+        .iter()
+        .map(|phase| phase.kind.id())
+        .collect();
     assert_eq!(ids, ["detection", "unanswered"]);
 }

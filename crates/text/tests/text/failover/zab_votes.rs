@@ -1,8 +1,8 @@
 //! Zab's elections on a partly connected network.
 
 use super::helpers::{assert_tells, play, step_until};
+use conclave_engine::accounts::failover::{Activity, PhaseKind};
 use conclave_engine::sim::SECOND;
-use conclave_engine::sim::facts::failovers::{Activity, PhaseKind};
 use conclave_test_support::cluster::n;
 
 #[test]
@@ -14,8 +14,8 @@ fn followers_that_cannot_count_a_quorum_block_the_winner_until_a_heal() {
             assert_tells(&player, &["cut the link between N1 and N2, so N1 and N2 can't follow N3"]);
             player.advance(SECOND / 4);
         }
-        let facts = player.sim().facts();
-        let last_phase = *facts.phases(facts.latest_failover().unwrap()).last().unwrap();
+        let last_phase =
+            *player.sim().accounts().phases(player.sim().accounts().latest_failover().unwrap()).last().unwrap();
         assert!(last_phase.kind == PhaseKind::Blocked && last_phase.from < 3 * SECOND, "{last_phase:?}");
         player.advance(10 * SECOND);
         assert_tells(&player, &["until the scenario healed the network. ", "couldn't follow N3", "won epoch 2"]);
@@ -31,7 +31,7 @@ fn every_set_of_cut_links_leads_to_either_a_winner_or_an_obstacle() {
             script += &format!("; at: 1s, cut: {{from: {from}, to: {to}}}");
         }
         let player = play("zab", &script, 12);
-        let failover = &player.sim().facts().failovers()[1];
+        let failover = &player.sim().accounts().failovers()[1];
         assert_eq!(failover.win.is_some(), failover.stalls.is_empty(), "{script}");
         assert_eq!(failover.win.is_none(), failover.current_stall().is_some(), "{script}");
     }
@@ -45,7 +45,7 @@ fn syncing_begins_only_when_a_quorum_has_joined_the_winner() {
         step_until(&mut player, |sim| sim.node(n(4)).known_leader() == Some(n(4)));
         let sim = player.sim();
         let has_quorum = sim.nodes_where(|node| node.known_leader() == Some(n(4))).len() >= 3;
-        let activity = sim.facts().activity(sim.facts().latest_failover().unwrap());
+        let activity = sim.accounts().activity(sim.accounts().latest_failover().unwrap());
         assert_eq!(activity == Some(Activity::Synchronization(n(4))), has_quorum, "seed {seed}");
         early_winners += usize::from(!has_quorum);
     }

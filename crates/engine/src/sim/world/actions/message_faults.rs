@@ -1,6 +1,7 @@
 //! Drops, duplicates, delays or immediately delivers messages in flight.
 
 use super::ActionResult;
+use crate::sim::journal::Harm;
 use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
 use crate::sim::world::World;
@@ -39,6 +40,7 @@ impl<P: Protocol> World<P> {
 
     pub(super) fn drop_messages(&mut self, selector: MessageSelector) -> ActionResult {
         let flights = self.select_flights(selector);
+        let action = self.kernel.current_action();
         for &index in &flights {
             let flight = self.kernel.flights[index as usize];
             let message = flight.message;
@@ -48,16 +50,17 @@ impl<P: Protocol> World<P> {
                 continue;
             }
             self.kernel.note_loss(&message);
+            self.kernel.journal_loss(flight, action.clone());
             self.lose_flight(index, message.from, LossReason::Dropped);
             self.reset_connection_after(&flight);
         }
         match selector {
             MessageSelector::One(_) if flights.is_empty() => return Err(NO_SUCH_MESSAGE),
             MessageSelector::Matching { kind, from, to } if flights.is_empty() => {
-                self.kernel.drop_filters.push(DropFilter { kind, from, to, once: true });
+                self.kernel.drop_filters.push(DropFilter { kind, from, to, once: true, action });
             }
             MessageSelector::All { kind, from, to } => {
-                self.kernel.drop_filters.push(DropFilter { kind, from, to, once: false })
+                self.kernel.drop_filters.push(DropFilter { kind, from, to, once: false, action })
             }
             _ => {}
         }
@@ -67,7 +70,7 @@ impl<P: Protocol> World<P> {
     pub(super) fn delay_messages(&mut self, selector: MessageSelector, delay: Micros) -> ActionResult {
         let flights = self.select_flights(selector);
         if let MessageSelector::All { kind, from, to } = selector {
-            self.kernel.delay_filters.push(DelayFilter { kind, from, to, delay });
+            self.kernel.delay_filters.push(DelayFilter { kind, from, to, delay, action: self.kernel.current_action() });
         } else if flights.is_empty() {
             return Err(NO_SUCH_MESSAGE);
         }
@@ -138,6 +141,10 @@ impl<P: Protocol> World<P> {
         }
         let at = at.min(END_OF_TIME);
         self.kernel.note_latency(&flight.message, at - flight.sent_at);
+        if at > flight.arrives_at {
+            let link = (flight.message.from, flight.message.to);
+            self.kernel.hinder(link, Harm::Delayed, self.kernel.current_action(), at - flight.arrives_at, at);
+        }
         if flight.transport == Transport::Datagram {
             return self.kernel.reschedule(index, at);
         }

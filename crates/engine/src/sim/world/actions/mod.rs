@@ -7,11 +7,13 @@ mod service_members;
 mod settings;
 
 use super::World;
+use crate::sim::journal::{Dial, Harm, InjectedFault, Mark};
 use crate::sim::protocol::Protocol;
 use crate::sim::{
     Action, AdminCommand, EventKind, Fault, Initiator, InvariantChecker, MembershipChange, NodeSet, ProcessId, Reason,
     Request, RequestId, ShortText, Simulation, Status, Target,
 };
+use std::sync::Arc;
 
 const NO_SUCH_TARGET: Reason = Reason("nobody_fits");
 const ALREADY_DOWN: Reason = Reason("already_down");
@@ -34,6 +36,9 @@ impl<P: Protocol> World<P> {
         let index = self.kernel.history.actions.len() as u32;
         if self.kernel.history.is_enabled() {
             let action = Action { at: self.kernel.now, initiator, fault: fault.clone(), target: resolved };
+            let mark = Mark { at: action.at, event: self.kernel.event_count };
+            let injected = InjectedFault { mark, index: index as usize, action: action.with_roles_resolved(self) };
+            self.kernel.facts.journal.action = Some(Arc::new(injected));
             self.kernel.history.actions.push(action);
         }
         self.kernel.begin_action(resolved.unwrap_or(ProcessId::Store), EventKind::Action { index });
@@ -41,6 +46,7 @@ impl<P: Protocol> World<P> {
         if let Err(reason) = self.execute_action(fault, resolved) {
             self.kernel.record(resolved.unwrap_or(ProcessId::Store), EventKind::ActionFailed);
             self.kernel.ignore(reason);
+            self.kernel.facts.journal.action = None;
         } else if !fault.is_client_request() {
             self.kernel.last_fault_at = self.kernel.now;
             if self.has_placed_server() {
@@ -95,6 +101,7 @@ impl<P: Protocol> World<P> {
             Fault::ConfigureLink { from, to, both, config } => {
                 for (from, to) in self.resolve_links(from, to, both)? {
                     self.kernel.network.link_mut(from, to).overrides = config;
+                    self.kernel.journal_dial(Dial::Link(from, to));
                 }
                 self.kernel.changes.network = true;
                 Ok(())
@@ -123,13 +130,17 @@ impl<P: Protocol> World<P> {
             }
             Fault::Drift(target, drift_ppm) => {
                 let slot = self.process_slot(target)?;
+                let process = self.resolve(target)?;
+                self.kernel.set_harm((process, process), Harm::Drift(self.kernel.drift(slot)), false);
                 self.kernel.set_drift(slot, drift_ppm);
+                self.kernel.set_harm((process, process), Harm::Drift(self.kernel.drift(slot)), drift_ppm != 0);
                 self.kernel.changes.slots |= 1 << slot;
                 Ok(())
             }
             Fault::SlowDisk(target, disk) => {
                 let slot = self.process_slot(target)?;
                 self.kernel.runtimes[slot].disk = disk;
+                self.kernel.journal_dial(Dial::Disk(self.resolve(target)?));
                 self.kernel.changes.slots |= 1 << slot;
                 Ok(())
             }

@@ -2,6 +2,7 @@
 
 use super::service_members::side_of;
 use super::{ActionResult, NO_SUCH_TARGET};
+use crate::sim::journal::Harm;
 use crate::sim::protocol::Protocol;
 use crate::sim::world::World;
 use crate::sim::{ProcessId, Reason, Target};
@@ -10,7 +11,11 @@ const ALL_ON_ONE_SIDE: Reason = Reason("all_on_one_side");
 
 impl<P: Protocol> World<P> {
     pub(super) fn set_link_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) {
-        if from == to || !self.kernel.network.set_cut(from, to, cut) {
+        if from == to {
+            return;
+        }
+        self.kernel.set_harm((from, to), Harm::Cut, cut);
+        if !self.kernel.network.set_cut(from, to, cut) {
             return;
         }
         self.kernel.changes.network = true;

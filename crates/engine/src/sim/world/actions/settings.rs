@@ -1,11 +1,12 @@
 //! Changes settings during a run.
 
 use super::ActionResult;
+use crate::sim::journal::{Dial, Harm};
 use crate::sim::protocol::{Protocol, ProtocolSettings};
 use crate::sim::world::World;
 use crate::sim::{
-    AdminCommand, DISABLED_RULES_KEY, NetworkConfig, PauseConfig, Reason, SettingScope, Settings, Status, StoreConfig,
-    Target, Value, WorkloadConfig,
+    AdminCommand, DISABLED_RULES_KEY, Micros, NetworkConfig, PauseConfig, Reason, SettingScope, Settings, Status,
+    StoreConfig, Target, Value, WorkloadConfig,
 };
 
 const BAD_VALUE: Reason = Reason("bad_value");
@@ -27,7 +28,10 @@ impl<P: Protocol> World<P> {
             return Err(BAD_VALUE);
         }
         match scope {
-            SettingScope::Network => self.kernel.network.config.set(key, value),
+            SettingScope::Network => {
+                self.kernel.network.config.set(key, value);
+                self.kernel.journal_dial(Dial::Network(key));
+            }
             SettingScope::Pauses => {
                 self.kernel.pauses.set(key, value);
                 self.schedule_pauses();
@@ -60,6 +64,14 @@ impl<P: Protocol> World<P> {
     }
 
     fn change_process_setting(&mut self, slot: usize, key: u8, value: Value, set: fn(&mut P::Settings, u8, Value)) {
+        if let (Value::Duration(old) | Value::Range(old, _), Value::Duration(new) | Value::Range(new, _)) =
+            (self.settings[slot].value(key), value)
+        {
+            let process = self.kernel.topology.process_at(slot);
+            let action = self.kernel.current_action();
+            self.kernel.set_harm((process, process), Harm::Retimed(key), false);
+            self.kernel.hinder((process, process), Harm::Retimed(key), action, old.abs_diff(new), Micros::MAX);
+        }
         set(&mut self.settings[slot], key, value);
         self.record_disabled_rules(slot);
         if self.kernel.statuses[slot] == Status::Up {

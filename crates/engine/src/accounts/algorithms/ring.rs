@@ -1,0 +1,80 @@
+//! How heartbeats and elections travel around the ring.
+
+use super::{Explained, Rules, Waited, setting};
+use crate::accounts::blame::{Blame, Wait};
+use crate::accounts::failover::{Choice, Failover, Obstacle, PhaseKind, Silence, higher_ids, highest_id};
+use crate::accounts::strategies::{Ranking, reader};
+use crate::protocols::ring::RingTimer;
+use crate::sim::facts::Step;
+use crate::sim::journal::Reader;
+use crate::sim::{NodeSet, ProcessId, Role, Simulation, Value, protocol::Timer};
+
+impl Explained for crate::protocols::ring::Ring {
+    fn accounts() -> Box<dyn Reader> {
+        reader::<Ranking>(Rules {
+            is_relaying: Some(|node| node.timer_due_at(RingTimer::Ack.number()).is_some()),
+            silence,
+            restarts: |sim, step| step.is_timer(sim, "election"),
+            wait,
+            choice: |sim, _, node| Some(Choice::by_id(sim, node)),
+            obstacle: |sim, failover| circling(sim, failover).or_else(|| bypassed(sim, failover)),
+            ..Rules::NONE
+        })
+    }
+}
+
+/// The nodes on the old leader's side also wait for answers, but to its heartbeats.
+fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, silent: NodeSet) -> Option<Waited> {
+    let node = sim.node(step.process.filter(|_| step.is_timer(sim, "answer"))?);
+    let is_electing = node.role() == Role::Candidate || node.known_leader() != failover.previous;
+    is_electing.then_some((PhaseKind::Unanswered(silent), step.timer_set.at))
+}
+
+/// The other nodes, in the order in which a message from `node` visits them.
+fn successors(sim: &dyn Simulation, node: ProcessId) -> impl DoubleEndedIterator<Item = ProcessId> {
+    let topology = sim.topology();
+    let count = usize::from(topology.nodes);
+    let stride = if setting(sim, "direction") == Some(Value::Choice(0)) { 1 } else { count - 1 };
+    (1..count).map(move |steps| topology.process_at((topology.slot(node) + steps * stride) % count))
+}
+
+/// A node gets heartbeats from its nearest predecessor that has them, so this walks back toward the leader.
+fn silence(wait: Wait, leader: ProcessId) -> Option<Blame> {
+    let mut ways = Vec::new();
+    // The ring closed around the missing higher IDs when it elected this leader.
+    let gone = higher_ids(wait.sim, leader) - wait.sim.node(leader).connected_nodes();
+    for sender in successors(wait.sim, wait.waiter).rev().filter(|&node| !gone.contains(node)) {
+        let link = wait.for_heartbeats(sender);
+        let is_skipped = link.as_ref().is_some_and(|it| it.silence == Silence::Stopped(sender));
+        if sender != leader && !is_skipped && link.as_ref().is_none_or(|it| it.decisive.is_empty()) {
+            ways.extend(silence(Wait { waiter: sender, ..wait }, leader));
+        }
+        ways.extend(link);
+        if sender == leader || !is_skipped {
+            break;
+        }
+    }
+    Blame::together(&ways)
+}
+
+/// An ID that has made more than a full round has passed over its owner.
+fn circling(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
+    if let Some(Obstacle::Circling(owner)) = failover.current_stall().map(|stall| stall.obstacle) {
+        return (!sim.node(owner).is_up()).then_some(Obstacle::Circling(owner));
+    }
+    sim.messages_in_flight().find_map(|flight| {
+        let field =
+            |name| sim.message_kinds().get(usize::from(flight.message.kind))?.field(&flight.message.values, name);
+        let owner = ProcessId::Node(field("candidate")? as u8);
+        (field("hops")? > sim.topology().nodes.into() && !sim.node(owner).is_up()).then_some(Obstacle::Circling(owner))
+    })
+}
+
+/// Until an election has failed, a lower ID may still complete its round.
+fn bypassed(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
+    failover.attempts.first()?;
+    let highest = highest_id(sim, sim.nodes_where(|node| node.is_up() && node.role() == Role::Candidate))?;
+    let next = |&from: &ProcessId| successors(sim, from).find(|&node| sim.node(node).hears(from));
+    let mut round = std::iter::successors(Some(next(&highest)?), next).take(sim.topology().nodes.into());
+    round.all(|node| node != highest).then_some(Obstacle::Bypassed(highest))
+}

@@ -1,0 +1,44 @@
+//! Why a client of the recipe loses its session, and who is next.
+
+use super::{Explained, Rules, Waited};
+use crate::accounts::blame::{Blame, Wait};
+use crate::accounts::failover::{Choice, Failover, PhaseKind};
+use crate::accounts::strategies::{Service, reader};
+use crate::sim::facts::Step;
+use crate::sim::journal::Reader;
+use crate::sim::{CoordinationState, NodeSet, Note, ProcessId, Simulation};
+
+impl Explained for crate::protocols::zookeeper::Process {
+    fn accounts() -> Box<dyn Reader> {
+        reader::<Service>(Rules { silence, wait, choice, ..Rules::NONE })
+    }
+}
+
+/// A client relies on the one server that it is connected to, and that server on the rest of the ensemble.
+fn silence(wait: Wait, leader: ProcessId) -> Option<Blame> {
+    let step = &wait.sim.kernel().facts.step;
+    let closed =
+        step.notes.iter().find_map(|&it| if let Note::Disconnected { server } = it { Some(server) } else { None });
+    // A client gives up on a silent server after two thirds of its session timeout.
+    let read = Wait { timeout: wait.timeout * 2 / 3, ..wait };
+    let own = closed.map_or_else(|| wait.for_heartbeats(leader), |server| read.for_replies(server));
+    let server = closed.unwrap_or(wait.waiter);
+    let peers = wait.sim.topology().servers().filter(|&peer| peer != server);
+    let ensemble: Vec<Blame> = peers.filter_map(|peer| Wait { waiter: server, ..wait }.for_heartbeats(peer)).collect();
+    let has_timed_out = closed.is_none() || step.timer().is_some();
+    own.clone().filter(|_| has_timed_out).or_else(|| Blame::either([own, Blame::together(&ensemble)]))
+}
+
+fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, _: NodeSet) -> Option<Waited> {
+    let turn = failover.leading_attempt().filter(|attempt| Some(attempt.node) == step.process)?;
+    let kind = sim.message_kinds().get(usize::from(step.delivery?.message.kind))?;
+    (kind.id == "event").then_some((PhaseKind::Notification, turn.began.at))
+}
+
+fn choice(sim: &dyn Simulation, _: &Failover, node: ProcessId) -> Option<Choice> {
+    if matches!(sim.facts().tenures(), [.., old, new] if (old.process, old.term) == (new.process, new.term)) {
+        return Some(Choice::KeptSession);
+    }
+    let CoordinationState::Session { sequence, .. } = sim.inspect(node).coordination? else { return None };
+    sequence.map(Choice::FirstInQueue)
+}

@@ -1,0 +1,84 @@
+//! Explains why a node gave up on a leader that was running and connected.
+
+use super::{Blame, Faults, Wait, breaks_since, repairs_since};
+use crate::accounts::failover::{Cause, Problem};
+use crate::sim::facts::StepDownCause;
+use crate::sim::journal::{Hindrance, Means, Reaction};
+use crate::sim::network::message::Shape;
+use crate::sim::{Fault, Micros, ProcessId, Simulation};
+
+/// When `leader` last took over, before this instant.
+pub fn tenure_start(sim: &dyn Simulation, leader: ProcessId) -> Micros {
+    sim.facts().tenures().iter().rfind(|it| it.process == leader && it.from < sim.now()).map_or(0, |it| it.from)
+}
+
+/// `first` began a node's spell without a leader. `silence` says what kept the leader's heartbeats from a waiting node.
+pub fn explain_doubt(
+    sim: &dyn Simulation,
+    leader: ProcessId,
+    first: &Reaction,
+    silence: fn(Wait, ProcessId) -> Option<Blame>,
+) -> Option<Cause> {
+    let doubt = first.doubt?;
+    let node = first.node;
+    let elected_at = tenure_start(sim, leader);
+    let wait = Wait::before(sim, doubt);
+    let blame_since = |since| silence(Wait { since, ..wait }, leader);
+    // The next heartbeat reassures a node that was merely told to forget its leader.
+    let has_forgotten = first.order.as_ref().is_some_and(|it| matches!(it.action.fault, Fault::ForgetLeader(_)));
+    let is_unreassured = has_forgotten && blame_since(first.mark.at).is_some();
+    let (problem, mut faults) = match doubt.means {
+        Means::SteppedDown(StepDownCause::Ordered) if node == leader => (Problem::Handover, Faults::default()),
+        Means::SteppedDown(cause) if node == leader => (Problem::SteppedDown(cause), Faults::default()),
+        Means::Ordered if first.mark.at > elected_at && !is_unreassured => (Problem::Forced(node), Faults::default()),
+        Means::Started if first.mark.at > elected_at && first.order.is_some() => {
+            let crash = breaks_since(sim, first.mark.at - 1, &|from, to| from == node && to == node);
+            (Problem::Joined(node), crash.filter(|it| it.mark.at > elected_at))
+        }
+        _ if node == leader => return None,
+        Means::Message(sender)
+            if !sim.has_terms()
+                && let Some(resume) = resumed_with_backlog(sim, [node, sender], first) =>
+        {
+            return Some(resume);
+        }
+        means => {
+            let since = wait.since.max(elected_at.min(sim.now().saturating_sub(wait.timeout)));
+            // A candidate without a leader is also waiting for an answer.
+            let unanswered =
+                || Wait { since, ..wait }.for_replies(leader).filter(|_| matches!(means, Means::Leaderless(_)));
+            let Blame { silence, mut faults, .. } =
+                blame_since(since).or_else(unanswered).or(means.timeout().map(|_| Blame::default()))?;
+            let repairs = awaited_repairs(sim, leader, first, &faults);
+            faults.merge(&repairs);
+            let has_returned = repairs.all().iter().any(|it| it.mark > first.mark);
+            let problem = if has_returned { Problem::Returned(node) } else { Problem::Unheard(node, silence) };
+            return Some(Cause { problem, faults });
+        }
+    };
+    faults.merge(&Faults::of(&first.order));
+    Some(Cause { problem, faults })
+}
+
+/// A node that has just resumed can pass on the messages of an earlier election.
+fn resumed_with_backlog(sim: &dyn Simulation, nodes: [ProcessId; 2], first: &Reaction) -> Option<Cause> {
+    let (_, sent) = first.prompt?;
+    nodes.into_iter().find_map(|node| {
+        let faults = repairs_since(sim, sent.at, &|from, to| from == node && to == node);
+        (!faults.is_empty()).then_some(Cause { problem: Problem::Outdated(node), faults })
+    })
+}
+
+/// The repairs of these `faults` without which the node couldn't have challenged the leader. It can get around a single
+/// cut link, unless it deposes the leader by rejecting a heartbeat on that link.
+fn awaited_repairs(sim: &dyn Simulation, leader: ProcessId, first: &Reaction, faults: &Faults) -> Faults {
+    let delivery = sim.kernel().facts.step.delivery;
+    let has_rebuffed = delivery
+        .is_some_and(|it| (it.message.from, it.message.to) == (first.node, leader) && it.shape != Shape::Request);
+    let kept_away = |it: &&Hindrance| {
+        let is_total = |fault: &Fault| !matches!(fault, Fault::CutLink { .. }) || has_rebuffed;
+        it.is_break() && it.fault.as_ref().is_some_and(|fault| faults.contains(fault) && is_total(&fault.action.fault))
+    };
+    let hindrances = [first.node, leader].into_iter().flat_map(|to| sim.journal().hindrances(first.node, to));
+    Faults::of(hindrances.filter(kept_away).flat_map(|it| &it.repair))
+}

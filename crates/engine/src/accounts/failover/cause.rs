@@ -1,0 +1,110 @@
+//! What went wrong with a leader, and which faults did it.
+
+use super::Faults;
+use crate::sim::facts::StepDownCause;
+use crate::sim::{NodeSet, ProcessId};
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Cause {
+    pub problem: Problem,
+    /// The actions that brought it about. Empty if it happened by itself, as with the scenario's packet loss.
+    pub faults: Faults,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Problem {
+    /// The cluster starts without a leader.
+    #[default]
+    Startup,
+    Crashed,
+    Paused,
+    /// Its agent is paused, while its database keeps working.
+    Frozen,
+    /// It is connected to only `reached` of the `total` voters, counting itself.
+    NoQuorum {
+        reached: usize,
+        total: usize,
+    },
+    /// Its messages have no way to these followers, in an algorithm without quorums.
+    CutOff(NodeSet),
+    /// It can't reach a majority of the service.
+    NoService,
+    /// It is connected to this other leader again, in an algorithm without terms.
+    Rival(ProcessId),
+    /// An operator asked it to give way.
+    Handover,
+    /// The voters have changed.
+    Reconfigured,
+    /// An operator made this node start an election.
+    Forced(ProcessId),
+    /// This node has started, and claims the leadership.
+    Joined(ProcessId),
+    /// This node timed out while it was cut off, and has brought its election back.
+    Returned(ProcessId),
+    /// This node has resumed, and passed on the messages of an earlier election.
+    Outdated(ProcessId),
+    /// The leader was running, but this process didn't hear from it in time.
+    Unheard(ProcessId, Silence),
+    /// The leader was running, but didn't get its replies in time.
+    Unanswered(Silence),
+    /// The controller prefers another broker.
+    NotPreferred,
+    /// It stepped down, and the trail ends there.
+    SteppedDown(StepDownCause),
+    /// It lost its place, and nothing shows why.
+    Displaced,
+}
+
+/// Why messages didn't arrive in time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Silence {
+    Cut,
+    /// This process was paused or down.
+    Stopped(ProcessId),
+    /// This many were dropped or lost at random.
+    Lost(usize),
+    /// A connection with packet loss had to retransmit them.
+    Retransmitted,
+    /// The network took longer.
+    Delayed,
+    /// They waited for this process's disk.
+    Disk(ProcessId),
+    /// This process's clock was off.
+    Clock(ProcessId),
+    /// Nothing held them up, so the timeout was too short.
+    #[default]
+    Late,
+}
+
+impl Problem {
+    /// Its ID in the JSON summary and in the catalogs.
+    pub fn id(self) -> &'static str {
+        match self {
+            Problem::Startup => "startup",
+            Problem::Crashed => "crashed",
+            Problem::Paused => "paused",
+            Problem::Frozen => "frozen",
+            Problem::NoQuorum { .. } => "no_quorum",
+            Problem::CutOff(_) => "cut_off",
+            Problem::NoService => "no_service",
+            Problem::Rival(_) => "rival",
+            Problem::Handover => "handover",
+            Problem::Reconfigured => "reconfigured",
+            Problem::Forced(_) => "forced",
+            Problem::Joined(_) => "joined",
+            Problem::Returned(_) => "returned",
+            Problem::Outdated(_) => "outdated",
+            Problem::Unheard(..) => "unheard",
+            Problem::Unanswered(_) => "unanswered",
+            Problem::NotPreferred => "not_preferred",
+            Problem::SteppedDown(_) => "stepped_down",
+            Problem::Displaced => "displaced",
+        }
+    }
+}
+
+impl From<Problem> for Cause {
+    fn from(problem: Problem) -> Cause {
+        Cause { problem, faults: Faults::default() }
+    }
+}

@@ -1,0 +1,215 @@
+//! Who won a failover, and which comparison decided it.
+
+use super::{Failover, Faults, Mark};
+use crate::accounts::blame::{repairs_since, separating};
+use crate::sim::{NodeSet, ProcessId, ServerRank, Simulation, Status, Term};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Win {
+    pub mark: Mark,
+    pub node: ProcessId,
+    pub term: Option<Term>,
+    pub choice: Choice,
+    /// The nodes that might have won instead. The old leader and its side count only where IDs decide.
+    pub absent: Vec<(ProcessId, Absence)>,
+    /// The faults that left each of its voters without a quorum of its own, or that brought a higher ID back.
+    pub faults: Faults,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Absence {
+    Down,
+    Paused,
+    CutOff,
+    /// It can't reach the service, but may reach the other nodes.
+    NoService,
+    /// It runs, but had left the in-sync replicas.
+    OutOfSync,
+    /// It had less data than the winner.
+    Lagging,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct OtherWinner {
+    pub node: ProcessId,
+    /// The faults that kept it from hearing from the first winner.
+    pub faults: Faults,
+}
+
+impl Win {
+    pub(crate) fn new(sim: &dyn Simulation, failover: &Failover, node: ProcessId, choice: Choice) -> Win {
+        let all = sim.members().voters;
+        let rivals = match choice {
+            Choice::HighestId(rivals) | Choice::Appointed(Appointment::InSync, rivals) => rivals,
+            Choice::Rank { .. } => all - NodeSet::up_to(node.number()),
+            Choice::Votes { head: Head::Ordered | Head::Only, .. }
+            | Choice::Appointed(..)
+            | Choice::Recovered(_)
+            | Choice::KeptSession
+            | Choice::SynchronousStandby => NodeSet::default(),
+            _ => all,
+        };
+        let is_cut_off = |other| {
+            !sim.facts().can_compete(other)
+                || matches!(choice, Choice::HighestId(_)) && !sim.network().is_linked(node, other)
+        };
+        let is_with_old_leader = |other| {
+            failover.previous.is_some_and(|old| {
+                other == old || is_cut_off(old) && is_cut_off(other) && sim.node(old).connected_nodes().contains(other)
+            })
+        };
+        let absence = |other| match sim.node(other).status() {
+            Status::Down => Some(Absence::Down),
+            Status::Paused => Some(Absence::Paused),
+            Status::Up if is_cut_off(other) => {
+                Some(if sim.has_service() { Absence::NoService } else { Absence::CutOff })
+            }
+            Status::Up => match choice {
+                Choice::Appointed(..) => Some(Absence::OutOfSync),
+                Choice::FirstOfEquals { lagging, .. } => lagging.contains(other).then_some(Absence::Lagging),
+                _ => None,
+            },
+        };
+        let behind = failover.queue.iter().copied().skip_while(|&other| other != node);
+        let beaten: NodeSet =
+            failover.defeats().map(|(attempt, ..)| attempt.node).chain(behind).chain([node]).collect();
+        // At time 0, the later nodes have yet to start.
+        let is_told = |&other: &ProcessId| {
+            sim.now() > 0 && (matches!(choice, Choice::HighestId(_)) || !is_with_old_leader(other))
+        };
+        let mut absent: Vec<_> =
+            (rivals - beaten).nodes().filter(is_told).filter_map(|it| Some((it, absence(it)?))).collect();
+        if matches!(absent[..], [(only, Absence::Down | Absence::Paused)] if Some(only) == failover.previous) {
+            absent.clear();
+        }
+        let faults = match (&choice, failover.previous) {
+            (&Choice::Votes { head: Head::Only, voters, .. }, _) => separating(sim, voters, all),
+            (Choice::HighestId(_), Some(old)) if higher_ids(sim, old).contains(node) && !failover.is_reunion() => {
+                Faults::of(repairs_since(sim, 0, &|from, _| from == node).all().last())
+            }
+            _ => Faults::default(),
+        };
+        Win { mark: Mark::now(sim), node, term: sim.node(node).term(), choice, absent, faults }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Choice {
+    /// The old leader carries on without an election, after these repairs.
+    Recovered(Faults),
+    /// It had these votes or promises, including its own, out of `total`.
+    Votes {
+        voters: NodeSet,
+        total: usize,
+        head: Head,
+    },
+    /// Its Zab vote beat the runner-up's.
+    Rank {
+        own: ServerRank,
+        runner_up: ServerRank,
+    },
+    /// No node with a higher ID took part. These have one.
+    HighestId(NodeSet),
+    /// It ranked first among the nodes that answered a round of pings.
+    Discovered,
+    /// It is the first running node in a fixed order of standbys.
+    Standby,
+    /// Its znode had the lowest sequence number, which is this one.
+    FirstInQueue(u64),
+    /// It reconnected before its session expired.
+    KeptSession,
+    /// Its compare-and-set was the first to succeed.
+    FirstToAcquire,
+    /// It held the previous lease under another identity, and had to wait for that to expire.
+    OutwaitedOwnLease,
+    /// The Kafka controller appointed it, passing over these earlier replicas.
+    Appointed(Appointment, NodeSet),
+    SynchronousStandby,
+    /// No other replica competed.
+    OnlyReplica,
+    /// It had this many more bytes of WAL than the best rival.
+    MostWal(ProcessId, u64),
+    /// It had as much WAL as the best rival, and a higher priority.
+    Priority(ProcessId),
+    /// It had as much WAL as the `tied` replicas, and acquired the key first.
+    FirstOfEquals {
+        tied: NodeSet,
+        lagging: NodeSet,
+    },
+    /// The algorithm gave no reason, or a disabled rule may have decided.
+    Unstated,
+}
+
+/// What gave a candidate its head start.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Head {
+    /// No other node could reach a quorum.
+    Only,
+    /// No other node asked before it.
+    First,
+    /// It was the first to ask after an election had failed or become possible.
+    Next,
+    /// It was told to ask.
+    Ordered,
+    /// It had a rival in its own term, and collected its votes sooner.
+    Faster,
+    /// It had a rival with a lower term or ballot.
+    Higher,
+    /// It had a rival in the same round, whose lower ID made a lower ballot.
+    HigherId,
+}
+
+/// The rule by which a Kafka controller picked a broker.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Appointment {
+    InSync,
+    Eligible,
+    LastKnown,
+    Unclean,
+    Preferred,
+    Requested,
+}
+
+impl Choice {
+    /// Its ID in the JSON summary and in the catalogs.
+    pub fn id(&self) -> &'static str {
+        match self {
+            Choice::Recovered(_) => "recovered",
+            Choice::Votes { .. } => "votes",
+            Choice::Rank { own, runner_up } if own.epoch != runner_up.epoch => "newest_epoch",
+            Choice::Rank { own, runner_up } if own.zxid != runner_up.zxid => "newest_zxid",
+            Choice::Rank { .. } => "highest_server_id",
+            Choice::HighestId(_) => "highest_id",
+            Choice::Discovered => "discovered",
+            Choice::Standby => "standby",
+            Choice::FirstInQueue(_) => "first_in_queue",
+            Choice::KeptSession => "kept_session",
+            Choice::FirstToAcquire => "first_to_acquire",
+            Choice::OutwaitedOwnLease => "outwaited_own_lease",
+            Choice::Appointed(Appointment::InSync, _) => "first_in_sync",
+            Choice::Appointed(Appointment::Eligible, _) => "from_elr",
+            Choice::Appointed(Appointment::LastKnown, _) => "last_known",
+            Choice::Appointed(Appointment::Unclean, _) => "unclean",
+            Choice::Appointed(Appointment::Preferred, _) => "preferred",
+            Choice::Appointed(Appointment::Requested, _) => "requested",
+            Choice::SynchronousStandby => "synchronous_standby",
+            Choice::OnlyReplica => "only_replica",
+            Choice::MostWal(..) => "most_wal",
+            Choice::Priority(_) => "priority",
+            Choice::FirstOfEquals { .. } => "first_of_equals",
+            Choice::Unstated => "unstated",
+        }
+    }
+
+    pub(crate) fn by_id(sim: &dyn Simulation, node: ProcessId) -> Choice {
+        Choice::HighestId(higher_ids(sim, node))
+    }
+}
+
+pub(crate) fn highest_id(sim: &dyn Simulation, nodes: NodeSet) -> Option<ProcessId> {
+    nodes.nodes().reduce(|best, node| if sim.labels().ids.is_higher(node, best) { node } else { best })
+}
+
+pub(crate) fn higher_ids(sim: &dyn Simulation, node: ProcessId) -> NodeSet {
+    sim.nodes_where(|other| sim.labels().ids.is_higher(other.id(), node))
+}

@@ -1,0 +1,177 @@
+//! What a failover cost. Damage counts toward a failover until the next one begins.
+
+use super::{Failover, Problem, Win};
+use crate::accounts::Accounts;
+use crate::sim::facts::{Period, Step, StepDown, StepDownCause};
+use crate::sim::{
+    CoordinationState, LedgerEntry, Micros, NodeSet, Note, ProcessId, Promotion, Simulation, Tenure, WriteOutcome,
+    WriteStats,
+};
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Cost {
+    /// The part of the failover that was an [outage](crate::sim::facts::Facts::outages).
+    pub outage: Micros,
+    /// The acknowledged client writes that were lost.
+    pub lost_writes: u64,
+    /// The promotion of a database replica, which says what was never replicated.
+    pub promotion: Option<Promotion>,
+    pub overwritten: Option<Overwritten>,
+    pub corrupting_writes: u64,
+    pub fenced_writes: u64,
+    /// The latest corrupting write, and the latest stale write that was fenced.
+    pub corruption: Option<LedgerEntry>,
+    pub rejection: Option<LedgerEntry>,
+    /// For how long the old leader lacked the replicas to commit. This is no outage as long as it acts as leader.
+    pub without_replicas: Micros,
+    /// For how long there had been several leaders, if this failover decided between them.
+    pub ended_overlap: Option<Micros>,
+    /// The tenure of an old leader that outlasted the win. It counts as ended once that node prevails again.
+    pub lingering: Option<Tenure>,
+    /// How the old leader gave up its role, unless it crashed or still claims it.
+    pub step_down: Option<StepDown>,
+    /// Whether it was cut off, and stepped down on its own before it was replaced.
+    pub gave_up: bool,
+    has_app: bool,
+}
+
+impl Cost {
+    pub fn loses_writes(&self) -> bool {
+        self.lost_writes > 0 || self.lossy_promotion().is_some()
+    }
+
+    /// The promotion, if it lost writes and there is no app whose `lost_writes` could be counted instead.
+    pub fn lossy_promotion(&self) -> Option<&Promotion> {
+        self.promotion.as_ref().filter(|promotion| promotion.loses_writes() && !self.has_app)
+    }
+}
+
+/// The most log entries that one node had to discard for the new leader's.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Overwritten {
+    pub node: ProcessId,
+    pub count: u64,
+    /// The index of the first one, if the algorithm reports it.
+    pub first: Option<u64>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Damage {
+    lost_writes: u64,
+    overwritten: Option<Overwritten>,
+    corruption: Option<LedgerEntry>,
+    rejection: Option<LedgerEntry>,
+    /// The store's totals when the failover began.
+    store: WriteStats,
+    /// The in-sync replicas that must acknowledge the old leader's writes. It can't drop any without the controller.
+    replicas: NodeSet,
+    /// Since when one of them has been missing, and for how long one was missing before that.
+    lacks_replica_since: Option<Micros>,
+    without_replicas: Micros,
+}
+
+impl Damage {
+    pub fn new(sim: &dyn Simulation) -> Damage {
+        let replicas = match sim.service_record().filter(|_| !sim.failover_rules().commits_alone) {
+            Some(CoordinationState::Partition { in_sync, .. }) => in_sync.into_iter().collect(),
+            _ => NodeSet::default(),
+        };
+        Damage { replicas, store: sim.store().stats, ..Damage::default() }
+    }
+
+    pub fn check_replicas(&mut self, sim: &dyn Simulation, leader: ProcessId) {
+        let fetches =
+            |node| sim.node(node).known_leader() == Some(leader) && sim.node(leader).connected_nodes().contains(node);
+        if !self.replicas.nodes().all(fetches) {
+            self.lacks_replica_since.get_or_insert(sim.now());
+        } else if let Some(since) = self.lacks_replica_since.take() {
+            self.without_replicas += sim.now() - since;
+        }
+    }
+
+    pub fn record(&mut self, sim: &dyn Simulation, step: &Step) {
+        if let Some(&write) = sim.kernel().harmful_write() {
+            if write.outcome == WriteOutcome::Rejected {
+                self.rejection = Some(write);
+            } else if write.conflict.is_some() || self.corruption.is_none() {
+                self.corruption = Some(write);
+            }
+        }
+        self.lost_writes = self.lost_writes.saturating_add_signed(step.lost_writes);
+        for &note in &step.notes {
+            let (count, first) = match note {
+                Note::EntriesTruncated { first, last } => (last + 1 - first, Some(first)),
+                Note::TransactionsTruncated { count, .. } | Note::RecordsTruncated { count } => (count, None),
+                _ => continue,
+            };
+            if count > self.overwritten.map_or(0, |known| known.count) {
+                self.overwritten = step.process.map(|node| Overwritten { node, count, first });
+            }
+        }
+    }
+}
+
+impl Accounts<'_> {
+    fn find_lingering(self, earlier: &[Tenure], win: &Win) -> Option<Tenure> {
+        let old =
+            earlier.iter().rfind(|old| old.process != win.node && old.until.is_none_or(|until| until > win.mark.at))?;
+        let later = &self.failovers()[self.failovers().partition_point(|other| other.began <= win.mark)..];
+        let comeback = later.iter().find_map(|other| other.win.as_ref().filter(|win| win.node == old.process));
+        Some(Tenure { until: old.until.into_iter().chain(comeback.map(|win| win.mark.at)).min(), ..*old })
+    }
+
+    /// What a failover has cost so far.
+    pub fn cost(self, failover: &Failover) -> Cost {
+        let facts = self.sim.facts();
+        let period = Period { from: failover.began.at, ..failover.period() };
+        let end = period.until.unwrap_or(self.sim.now());
+        let next = self.failovers().get(self.failovers().partition_point(|other| other.began <= failover.began));
+        let store = next.map_or(self.sim.store().stats, |next| next.damage.store);
+        let earlier = &facts.tenures()[..facts.tenures().partition_point(|tenure| tenure.from <= period.from)];
+        let old = earlier.iter().rfind(|tenure| Some(tenure.process) == failover.previous);
+        let successor = failover.win.as_ref().filter(|win| Some(win.node) != failover.previous);
+        let promotion = successor.zip(self.sim.replication()).and_then(|(win, state)| {
+            state
+                .promotions
+                .iter()
+                .rfind(|one| one.winner.node == win.node && (period.from..=win.mark.at).contains(&one.at))
+                .cloned()
+        });
+        let lingering = successor.and_then(|win| self.find_lingering(earlier, win));
+        let old = lingering.as_ref().or(old);
+        let ends_tenure = |one: &&StepDown| old.is_some_and(|old| (old.process, old.until) == (one.node, Some(one.at)));
+        let overlap = facts
+            .overlaps()
+            .all()
+            .iter()
+            .rfind(|overlap| overlap.from <= period.from)
+            .filter(|_| failover.is_reunion());
+        let step_down = facts
+            .step_downs()
+            .iter()
+            .rfind(ends_tenure)
+            .copied()
+            .filter(|_| successor.is_some() || failover.win.is_none());
+        let is_cut_off =
+            matches!(failover.cause.problem, Problem::NoService | Problem::NoQuorum { .. } | Problem::CutOff(_));
+        let is_own_decision =
+            step_down.is_some_and(|it| matches!(it.cause, StepDownCause::LostQuorum { .. } | StepDownCause::Stated(_)));
+        Cost {
+            corruption: failover.damage.corruption,
+            rejection: failover.damage.rejection,
+            without_replicas: failover.damage.without_replicas
+                + failover.damage.lacks_replica_since.map_or(0, |since| end - since),
+            ended_overlap: overlap.map(|overlap| overlap.length(self.sim.now())),
+            outage: facts.outage_periods().total_between(period.from, end),
+            lost_writes: failover.damage.lost_writes,
+            promotion,
+            overwritten: failover.damage.overwritten,
+            corrupting_writes: store.corrupted.saturating_sub(failover.damage.store.corrupted),
+            fenced_writes: store.rejected.saturating_sub(failover.damage.store.rejected),
+            lingering,
+            has_app: facts.app().is_some(),
+            step_down,
+            gave_up: is_cut_off && is_own_decision && lingering.is_none(),
+        }
+    }
+}

@@ -1,0 +1,239 @@
+//! One account of each change of leader: its cause, its detection, the failed attempts, the win and the cost.
+
+mod activity;
+mod attempts;
+mod cause;
+mod choice;
+mod cost;
+mod obstacle;
+mod phases;
+
+pub use super::blame::Faults;
+pub use crate::sim::journal::{Detection, Mark, Means};
+pub use activity::Activity;
+pub use attempts::{Attempt, Defeat};
+pub use cause::{Cause, Problem, Silence};
+pub use choice::{Absence, Appointment, Choice, Head, OtherWinner, Win};
+pub(super) use choice::{higher_ids, highest_id};
+pub use cost::{Cost, Overwritten};
+pub use obstacle::{Obstacle, Stall};
+pub use phases::{Phase, PhaseKind};
+
+use super::Accounts;
+use super::strategies::can_still_win;
+use crate::sim::facts::{Candidacy, Period};
+use crate::sim::{CoordinationState, Micros, ProcessId, Simulation};
+use std::sync::Arc;
+
+/// The time from the loss of a leader until the cluster has one again. The first election is one too.
+///
+/// Where nodes form quorums, it lasts as long as the outage. Elsewhere it begins as soon as the leader
+/// is cut off, even if that node keeps working. Its parts are filled in as they happen.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Failover {
+    /// The leader that was lost. `None` in the first election.
+    pub previous: Option<ProcessId>,
+    /// The moment from which its times count: the fault that completed the cause. If that fault is older than the
+    /// tenure, or if there is none, it is the start of the silence that a node noticed.
+    pub since: Mark,
+    /// When the leader was lost. That is after `since` if the leader was healthy.
+    pub began: Mark,
+    pub cause: Cause,
+    pub detection: Option<Detection>,
+    pub countdown: Countdown,
+    /// The periods in which no node could take over.
+    pub stalls: Vec<Stall>,
+    /// The attempts to take over, oldest first. Of very many, the middle ones are dropped.
+    pub attempts: Vec<Attempt>,
+    /// The number of failed attempts that were dropped from the list.
+    pub dropped_attempts: usize,
+    /// When the winner was chosen, if it then had to bring its followers up to date before it could lead.
+    pub chosen: Option<Mark>,
+    /// The waits that the protocol prescribed, which may overlap.
+    pub waits: Vec<Phase>,
+    pub win: Option<Win>,
+    /// The other nodes that won the same election, in an algorithm without quorums.
+    pub other_winners: Vec<OtherWinner>,
+    pub ended: Option<Mark>,
+    pub(super) damage: cost::Damage,
+    /// The order of ZooKeeper's queue when it began.
+    queue: Vec<ProcessId>,
+}
+
+/// The countdown to the end of the old leader's lease or session.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Countdown {
+    /// When it was last reset.
+    pub from: Option<Micros>,
+    /// If no renewal reset it, the faults that stopped or cut off the process that was counting.
+    pub restarted_by: Option<Faults>,
+}
+
+impl Failover {
+    pub(super) fn new(
+        sim: &dyn Simulation,
+        previous: Option<ProcessId>,
+        cause: Cause,
+        detection: Option<Detection>,
+    ) -> Failover {
+        let queue =
+            if let Some(CoordinationState::Queue { owners, .. }) = sim.service_record() { owners } else { Vec::new() };
+        let began = Mark::now(sim);
+        Failover {
+            previous,
+            since: began,
+            began,
+            cause,
+            detection,
+            queue,
+            damage: cost::Damage::new(sim),
+            ..Failover::default()
+        }
+    }
+
+    /// Sets `since`, given the end of the previous failover.
+    pub(super) fn start_clock(&mut self, last_end: Mark) {
+        let noticed = self.detection.map_or(self.began, |it| it.mark);
+        let fault = self
+            .cause
+            .faults
+            .all()
+            .iter()
+            .map(|it| it.mark)
+            .rfind(|mark| (last_end.at..=noticed.at).contains(&mark.at));
+        let silence = self
+            .detection
+            .filter(|it| it.process.is_node() && it.means.timeout().is_some())
+            .and_then(|it| it.timer_set);
+        self.since = fault.or(silence).unwrap_or(noticed).max(last_end).min(self.began);
+    }
+
+    /// Whether its times count from a fault.
+    pub fn counts_from_fault(&self) -> bool {
+        self.cause.problem == Problem::Paused || self.cause.faults.all().iter().any(|it| it.mark == self.since)
+    }
+
+    /// Records who noticed, unless a process already has. A `winner` that never had to notice was in an earlier election.
+    pub(super) fn notice_first(
+        &mut self,
+        sim: &dyn Simulation,
+        detection: Option<Detection>,
+        winner: Option<ProcessId>,
+    ) {
+        if self.detection.is_none() {
+            self.detection = detection.or(winner.map(|node| Detection::already_electing(self.began, node)));
+            detection.inspect(|&it| self.discount_stalls(sim, it));
+        }
+    }
+
+    /// From `since` to its end.
+    pub fn period(&self) -> Period {
+        Period { from: self.since.at, until: self.ended.map(|mark| mark.at) }
+    }
+
+    pub fn winner(&self) -> Option<ProcessId> {
+        self.win.as_ref().map(|win| win.node)
+    }
+
+    /// What keeps every node from taking over now.
+    pub fn current_stall(&self) -> Option<&Stall> {
+        self.stalls.last().filter(|stall| stall.ended.is_none())
+    }
+
+    /// The attempts that failed for a reason of their own, each with its defeat.
+    pub fn defeats(&self) -> impl DoubleEndedIterator<Item = (&Attempt, Mark, Defeat)> + Clone {
+        self.attempts
+            .iter()
+            .filter(|attempt| !self.is_stalled(attempt))
+            .filter_map(|attempt| attempt.defeat.map(|(mark, defeat)| (attempt, mark, defeat)))
+    }
+
+    /// When the first attempt failed, or the first stall that has ended began.
+    pub fn first_setback(&self) -> Option<Mark> {
+        let has_delayed = !self.is_recovery() && (self.detection.is_some() || self.win.is_some());
+        let stalls = self.stalls.iter().filter(|stall| stall.ended.is_some() && has_delayed);
+        // A stall that outlasts the detection didn't delay it.
+        let start = |stall: &Stall| {
+            let detection = self.detection.map(|it| it.mark).filter(|&mark| Some(mark) < stall.ended);
+            stall.began.max(detection.unwrap_or_default())
+        };
+        stalls.map(start).chain(self.defeats().map(|(_, mark, _)| mark)).min()
+    }
+
+    /// The rival that had a higher term or ballot when `attempt` failed, if there was exactly one.
+    pub fn overtaker(&self, attempt: &Attempt) -> Option<ProcessId> {
+        let (failed, _) = attempt.defeat?;
+        let mut rivals =
+            self.attempts.iter().filter(|it| it.node != attempt.node && it.term > attempt.term && it.began < failed);
+        rivals.next().map(|rival| rival.node).filter(|&first| rivals.all(|other| other.node == first))
+    }
+
+    /// Whether an obstacle delayed the detection, so that it is told first.
+    pub fn is_detected_late(&self) -> bool {
+        self.first_setback().zip(self.detection).is_some_and(|(setback, detection)| setback < detection.mark)
+    }
+
+    /// The latest step that added a part to the account.
+    pub fn last_change(&self) -> Mark {
+        let parts = [
+            self.detection.map(|it| it.mark),
+            self.first_setback(),
+            self.current_stall().map(|it| it.began),
+            self.win.as_ref().map(|it| it.mark),
+            self.ended,
+        ];
+        parts.into_iter().flatten().fold(self.began, Mark::max)
+    }
+
+    /// False for a first election in which nothing went wrong.
+    pub fn is_eventful(&self) -> bool {
+        self.previous.is_some() || !self.stalls.is_empty() || self.defeats().any(|(_, _, defeat)| !defeat.is_routine())
+    }
+
+    /// Whether the old leader carried on without an election.
+    pub fn is_recovery(&self) -> bool {
+        self.win.as_ref().is_some_and(|win| matches!(win.choice, Choice::Recovered(_)))
+    }
+
+    /// Whether it decides between two leaders that have met again.
+    pub fn is_reunion(&self) -> bool {
+        matches!(self.cause.problem, Problem::Rival(_))
+    }
+
+    /// The attempt that has won, or the one with the most votes among those that still can.
+    pub fn leading_attempt(&self) -> Option<&Attempt> {
+        let open = self.attempts.iter().rev().filter(|attempt| attempt.defeat.is_none());
+        open.max_by_key(|attempt| (attempt.term, attempt.votes.len()))
+    }
+}
+
+impl<'a> Accounts<'a> {
+    /// Every failover in order, starting with the first election. Empty without a history, and in single-decree Paxos.
+    pub fn failovers(self) -> &'a [Arc<Failover>] {
+        self.failovers
+    }
+
+    /// The failover in progress, or else the last one.
+    pub fn latest_failover(self) -> Option<&'a Failover> {
+        self.failovers().last().map(Arc::as_ref)
+    }
+
+    /// The latest failover, until something else happens: a fault after the old leader's last act, or a new challenger.
+    pub fn current_failover(self) -> Option<&'a Failover> {
+        let failover = self.latest_failover()?;
+        let Some(ended) = failover.ended else { return Some(failover) };
+        let cost = self.cost(failover);
+        let writes = cost.corruption.iter().chain(&cost.rejection).map(|write| write.at);
+        let last_act =
+            writes.chain(cost.lingering.map(|old| old.until.unwrap_or(Micros::MAX))).fold(ended.at, Micros::max);
+        (self.sim.facts().last_fault_at() <= last_act && self.challenger().is_none()).then_some(failover)
+    }
+
+    /// The first candidate whose requests are on their way to depose a working leader.
+    pub fn challenger(self) -> Option<&'a Candidacy> {
+        let win = self.latest_failover()?.win.as_ref()?;
+        let mut later =
+            self.sim.facts().candidacies().recent().iter().filter(|it| it.asks_for.is_some() && it.term > win.term);
+        later.find(|it| can_still_win(self.sim, it))
+    }
+}

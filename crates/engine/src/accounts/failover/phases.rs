@@ -1,0 +1,228 @@
+//! Where the time of a failover went.
+
+use super::activity::synchronizing_node;
+use super::{Failover, Mark, Means, Obstacle};
+use crate::accounts::Accounts;
+use crate::sim::{Micros, NodeSet};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Phase {
+    pub kind: PhaseKind,
+    pub from: Micros,
+    pub until: Micros,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PhaseKind {
+    /// An old leader still worked, so this isn't part of the outage.
+    StillLeading,
+    /// No process had noticed yet.
+    Detection,
+    /// No node could take over.
+    Blocked,
+    /// The network had healed, but TCP had yet to retransmit.
+    Backoff,
+    FailedAttempt,
+    /// The wait for the next attempt.
+    Retry,
+    /// The attempt that won or is in progress.
+    Election,
+    /// A candidate or the service waited for these nodes, which didn't answer.
+    Unanswered(NodeSet),
+    /// The leader had stepped down, but the service had yet to confirm or replace it.
+    Service,
+    /// The lease or session had run out, but the process that noticed had yet to check it and act.
+    Poll,
+    /// The watch notification was on its way to the next client.
+    Notification,
+    /// A quorum agreed, and waited in case a better vote arrived.
+    Finalization,
+    /// The chosen node brought its followers up to date.
+    Synchronization,
+    /// The winner's first messages were on their way to a quorum.
+    Announcement,
+}
+
+impl PhaseKind {
+    /// Its ID in the JSON summary and in the catalogs.
+    pub fn id(self) -> &'static str {
+        match self {
+            PhaseKind::StillLeading => "still_leading",
+            PhaseKind::Detection => "detection",
+            PhaseKind::Blocked => "blocked",
+            PhaseKind::FailedAttempt => "failed_attempt",
+            PhaseKind::Backoff => "tcp_backoff",
+            PhaseKind::Retry => "retry",
+            PhaseKind::Election => "election",
+            PhaseKind::Unanswered(_) => "unanswered",
+            PhaseKind::Service => "service",
+            PhaseKind::Poll => "poll",
+            PhaseKind::Notification => "notification",
+            PhaseKind::Finalization => "finalization",
+            PhaseKind::Synchronization => "synchronization",
+            PhaseKind::Announcement => "announcement",
+        }
+    }
+}
+
+/// With more phases than this, the failed attempts include the waits between them, and waits for replies merge.
+const MAX_PHASES: usize = 7;
+/// Later waits count toward the phase around them.
+const MAX_WAITS: usize = 16;
+
+impl Failover {
+    pub(crate) fn add_wait(&mut self, wait: Phase) {
+        if self.waits.len() < MAX_WAITS {
+            self.waits.push(wait);
+        }
+    }
+
+    fn last_defeat(&self) -> Option<Mark> {
+        self.attempts.iter().filter_map(|attempt| Some(attempt.defeat?.0)).max()
+    }
+
+    /// When the election that the candidates share began, or began again.
+    pub(crate) fn election_start(&self) -> Option<Mark> {
+        let last_defeat = self.last_defeat();
+        Some(self.detection?.mark).max(last_defeat).max(self.stalls.last().and_then(|stall| stall.ended))
+    }
+}
+
+impl Accounts<'_> {
+    /// Divides a failover's period into phases without gaps, up to now if it hasn't ended.
+    pub fn phases(self, failover: &Failover) -> Vec<Phase> {
+        self.phases_from(failover, failover.since.at)
+    }
+
+    /// From `began` on, the phases other than [`PhaseKind::StillLeading`] add up to the outage, if there is one.
+    pub fn phases_from(self, failover: &Failover, from: Micros) -> Vec<Phase> {
+        let until = failover.period().until.unwrap_or(self.sim.now());
+        let spans = self.spans(failover, until);
+        let mut times = vec![from, until];
+        times.extend(spans.iter().flat_map(|span| [span.from, span.until]).map(|time| time.clamp(from, until)));
+        times.sort_unstable();
+        times.dedup();
+        // A service moves on to the next node without waiting for another timeout.
+        let gap = if self.sim.has_service() { PhaseKind::Election } else { PhaseKind::Retry };
+        let kind_at =
+            |time| spans.iter().find(|span| (span.from..span.until).contains(&time)).map_or(gap, |span| span.kind);
+        let mut phases: Vec<Phase> =
+            times.windows(2).map(|pair| Phase { kind: kind_at(pair[0]), from: pair[0], until: pair[1] }).collect();
+        join_equal(&mut phases);
+        // The moment in which a candidate gets ready to ask isn't worth a phase.
+        for index in 1..phases.len() {
+            let wait = phases[index];
+            let before = &mut phases[index - 1];
+            let is_brief = before.until - before.from
+                < ((wait.until - wait.from) / 4).min(3 * self.sim.network().config.latency.1);
+            if is_brief && matches!((before.kind, wait.kind), (PhaseKind::Election, PhaseKind::Unanswered(_))) {
+                before.kind = wait.kind;
+            }
+        }
+        if phases.len() > MAX_PHASES {
+            phases.dedup_by(|next, phase| {
+                let (PhaseKind::Unanswered(first), PhaseKind::Unanswered(second)) = (phase.kind, next.kind) else {
+                    return false;
+                };
+                *phase = Phase { kind: PhaseKind::Unanswered(first | second), until: next.until, ..*phase };
+                true
+            });
+            for index in 1..phases.len() - 1 {
+                if (phases[index].kind, phases[index + 1].kind) == (PhaseKind::Retry, PhaseKind::FailedAttempt) {
+                    phases[index].kind = PhaseKind::FailedAttempt;
+                }
+            }
+        }
+        join_equal(&mut phases);
+        phases
+    }
+
+    /// The parts of a failover that ends at `end`. Where they overlap, the first one counts.
+    fn spans(self, failover: &Failover, end: Micros) -> Vec<Phase> {
+        let mut spans = Vec::new();
+        let mut add = |kind, from, until| spans.push(Phase { kind, from, until });
+        let outages = self.sim.facts().outage_periods().all();
+        // Without a service, the time before a healthy leader's loss is its challenger's timeout and election.
+        let start = if self.sim.has_service() { 0 } else { failover.began.at };
+        let mut working_since = None;
+        for outage in
+            &outages[outages.partition_point(|outage| outage.until.is_some_and(|until| until <= failover.began.at))..]
+        {
+            if outage.from >= end {
+                break;
+            }
+            if outage.until != Some(outage.from) {
+                add(PhaseKind::StillLeading, working_since.unwrap_or(start), outage.from);
+                working_since = Some(outage.until.unwrap_or(end));
+            }
+        }
+        add(PhaseKind::StillLeading, working_since.unwrap_or(end), end);
+        for stall in &failover.stalls {
+            let kind = match stall.obstacle {
+                Obstacle::AbsentWinner { winner, .. } => PhaseKind::Unanswered(winner.into()),
+                Obstacle::Backoff => PhaseKind::Backoff,
+                _ => PhaseKind::Blocked,
+            };
+            add(kind, stall.began.at, stall.ended.map_or(end, |mark| mark.at));
+        }
+        // A wait in an attempt that failed is part of that attempt.
+        let last_defeat = failover.last_defeat().unwrap_or_default().at;
+        for wait in &failover.waits {
+            let is_outside_attempts = matches!(wait.kind, PhaseKind::Retry | PhaseKind::Backoff)
+                || failover.detection.is_some_and(|it| wait.until <= it.mark.at);
+            add(wait.kind, if is_outside_attempts { wait.from } else { wait.from.max(last_defeat) }, wait.until);
+        }
+        if let (Some(from), Some(detection)) = (failover.countdown.from, failover.detection)
+            && let Some(timeout) = detection.means.timeout().filter(|_| self.sim.failover_rules().expires_on_ticks)
+        {
+            add(PhaseKind::Poll, from + timeout, detection.mark.at);
+        }
+        let was_electing = failover.detection.is_some_and(|it| it.means == Means::AlreadyElecting);
+        add(
+            if was_electing { PhaseKind::Election } else { PhaseKind::Detection },
+            0,
+            failover.detection.map_or(end, |detection| detection.mark.at),
+        );
+        if self.sim.has_service() && failover.detection.is_some_and(|it| matches!(it.means, Means::SteppedDown(_))) {
+            add(PhaseKind::Service, 0, failover.attempts.first().map_or(end, |attempt| attempt.began.at));
+        }
+        if let Some(chosen) =
+            failover.chosen.filter(|_| failover.win.is_some() || synchronizing_node(self.sim).is_some())
+        {
+            add(PhaseKind::Synchronization, chosen.at, end);
+        }
+        add(PhaseKind::Announcement, failover.win.as_ref().map_or(end, |win| win.mark.at), end);
+        let counts_votes = failover.attempts.iter().any(|attempt| attempt.asks_for.is_some());
+        let start = if counts_votes {
+            failover.leading_attempt().map(|attempt| attempt.began)
+        } else {
+            failover.election_start()
+        };
+        if let Some(start) = start.or(failover.win.as_ref().map(|win| win.mark)).filter(|_| !failover.is_recovery()) {
+            add(PhaseKind::Election, start.at, end);
+        }
+        for attempt in &failover.attempts {
+            match attempt.defeat {
+                Some(_) if failover.is_stalled(attempt) => {}
+                Some((mark, _)) if self.sim.has_service() => {
+                    add(PhaseKind::Unanswered(attempt.node.into()), attempt.began.at, mark.at)
+                }
+                Some((mark, _)) => add(PhaseKind::FailedAttempt, attempt.began.at, mark.at),
+                None => add(PhaseKind::Election, attempt.began.at, end),
+            }
+        }
+        if let Some(stall) = failover.stalls.first().filter(|_| !counts_votes && !self.sim.has_service()) {
+            add(PhaseKind::Election, 0, stall.began.at);
+        }
+        spans
+    }
+}
+
+fn join_equal(phases: &mut Vec<Phase>) {
+    phases.dedup_by(|next, phase| {
+        if next.kind == phase.kind {
+            phase.until = next.until;
+        }
+        next.kind == phase.kind
+    });
+}

@@ -1,0 +1,48 @@
+//! Explains a run. Nothing here can change one, so an explanation can be corrected at any time.
+//!
+//! ```text
+//! sim::journal  →  strategies  →  blame  →  failover
+//! the evidence     what happened  which faults did it  the account
+//! ```
+//!
+//! After each eventful step, one of three `strategies` (quorum, service or ranking) decides whether a leader was lost,
+//! and what it lacked. It then asks `blame` for the faults, which come only from the [journal](crate::sim::journal).
+//! To learn which faults an account names, read `blame`, and then each strategy's `blame` and `depose`.
+//! `algorithms` has what is particular to one protocol.
+
+mod algorithms;
+mod blame;
+pub mod failover;
+mod strategies;
+
+pub use algorithms::Explained;
+
+use crate::sim::Simulation;
+use algorithms::Rules;
+use failover::Failover;
+use std::sync::Arc;
+
+/// The accounts of a run so far, from `sim.accounts()`. They rewind with the run, and outlast the journal's limits.
+#[derive(Clone, Copy)]
+pub struct Accounts<'a> {
+    sim: &'a dyn Simulation,
+    rules: &'a Rules,
+    failovers: &'a [Arc<Failover>],
+}
+
+#[derive(Clone, Debug)]
+struct Findings {
+    rules: Rules,
+    failovers: Vec<Arc<Failover>>,
+}
+
+/// # Why it happened
+impl dyn Simulation {
+    /// Empty in a run without a history.
+    pub fn accounts(&self) -> Accounts<'_> {
+        match self.kernel().facts.reader.as_ref().and_then(|reader| reader.findings().downcast_ref()) {
+            Some(Findings { rules, failovers }) => Accounts { sim: self, rules, failovers },
+            None => Accounts { sim: self, rules: &Rules::NONE, failovers: &[] },
+        }
+    }
+}

@@ -1,0 +1,228 @@
+//! Takes each failover from its cause to its end. A [`Strategy`] makes the decisions that depend on how leaders are chosen.
+
+mod campaigns;
+mod quorum;
+mod ranking;
+mod service;
+mod waits;
+
+pub(super) use campaigns::can_still_win;
+pub(super) use {quorum::Quorum, ranking::Ranking, service::Service};
+
+use super::Findings;
+use super::algorithms::Rules;
+use super::blame::{Faults, Wait, repairs_since, stopping};
+use super::failover::{Cause, Choice, Failover, Obstacle, Problem, Win};
+use crate::sim::facts::{Step, StepDownCause};
+use crate::sim::journal::{Detection, Mark, Means, Reader};
+use crate::sim::{Fault, Note, ProcessId, Simulation};
+use std::any::Any;
+use std::fmt::Debug;
+use std::sync::Arc;
+use waits::Waits;
+
+/// The step that the run has just taken.
+#[derive(Clone, Copy)]
+pub struct Moment<'a> {
+    sim: &'a dyn Simulation,
+    step: &'a Step,
+    rules: &'a Rules,
+    /// What a process has just noticed. A leader that resigns has noticed nothing.
+    detection: Option<Detection>,
+    /// The node whose tenure has just begun.
+    winner: Option<ProcessId>,
+    /// A pending request to hand over or to change the voters.
+    order: Option<&'a Cause>,
+}
+
+pub trait Strategy: Clone + Debug + Default + Send + Sync + 'static {
+    /// What separates a running `leader` from the processes that it needs, whether or not any has noticed.
+    fn disconnection(sim: &dyn Simulation, leader: ProcessId) -> Option<Problem>;
+    /// The faults behind a `problem` from `disconnection`.
+    fn blame(now: Moment, leader: ProcessId, problem: Problem) -> Faults;
+    /// The failover that begins now. If the loss of a leader still belongs to the `last` one, this amends that instead.
+    fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover>;
+    /// Adds the step's detection, obstacle and attempts. Returns the leader that carries on without an election, if any.
+    fn advance(&mut self, now: Moment, failover: &mut Failover, is_new: bool) -> Option<ProcessId>;
+    /// Whether the failover is over, now that it has this `win`.
+    fn is_over(&mut self, now: Moment, win: &Win) -> bool;
+
+    fn problem(sim: &dyn Simulation, leader: ProcessId) -> Option<Problem> {
+        match sim.node(leader) {
+            node if node.is_down() => Some(Problem::Crashed),
+            node if node.is_agent_frozen() => Some(Problem::Frozen),
+            node if node.is_paused() => Some(Problem::Paused),
+            _ => Self::disconnection(sim, leader),
+        }
+    }
+
+    /// The cause of a failover whose `leader` is stopped or disconnected.
+    fn failure(now: Moment, leader: ProcessId) -> Option<Cause> {
+        let sim = now.sim;
+        let problem = Self::problem(sim, leader)?;
+        let faults = if sim.node(leader).is_up() { Self::blame(now, leader, problem) } else { stopping(sim, leader) };
+        Some(Cause { problem, faults })
+    }
+}
+
+#[derive(Clone, Debug)]
+struct FailoverReader<S> {
+    strategy: S,
+    findings: Findings,
+    waits: Waits,
+    order: Option<Cause>,
+    /// Why a node that doesn't lead yet was chosen.
+    chosen: Option<(ProcessId, Choice)>,
+    tenure_count: usize,
+}
+
+pub fn reader<S: Strategy>(rules: Rules) -> Box<dyn Reader> {
+    let findings = Findings { rules, failovers: Vec::new() };
+    Box::new(FailoverReader {
+        strategy: S::default(),
+        findings,
+        waits: Waits::default(),
+        order: None,
+        chosen: None,
+        tenure_count: 0,
+    })
+}
+
+impl<S: Strategy> Reader for FailoverReader<S> {
+    fn read(&mut self, sim: &dyn Simulation) -> bool {
+        if !sim.elects_leader() {
+            return false;
+        }
+        let step = &sim.kernel().facts.step;
+        let rules = self.findings.rules;
+        let order = pending_order(sim, step, self.order.take());
+        let is_news =
+            |it: &Detection| it.mark == Mark::now(sim) && it.means != Means::SteppedDown(StepDownCause::Ordered);
+        let detection = sim.journal().latest_detection().filter(is_news);
+        let tenures = sim.facts().tenures();
+        let winner = tenures[std::mem::replace(&mut self.tenure_count, tenures.len())..].last().map(|it| it.process);
+        let now = Moment { sim, step, rules: &rules, detection, winner, order: order.as_ref() };
+        self.chosen = (rules.chooses)(sim, step).or(self.chosen.take());
+
+        let first = || Arc::new(Failover::new(sim, None, Problem::Startup.into(), None));
+        let mut latest = self.findings.failovers.pop().unwrap_or_else(first);
+        self.update(now, &mut latest);
+        // Votes that were already on their way can elect a node that is lost in the same step.
+        if latest.ended == Some(Mark::now(sim)) || latest.win.as_ref().is_some_and(|win| win.mark == Mark::now(sim)) {
+            self.update(Moment { detection: None, winner: None, ..now }, &mut latest);
+        }
+        if step.lost_writes != 0 || step.has_failover_note() || sim.kernel().harmful_write().is_some() {
+            Arc::make_mut(&mut latest).damage.record(sim, step);
+        }
+        self.order = order.filter(|_| latest.ended != Some(Mark::now(sim)));
+        let is_open = latest.ended.is_none();
+        self.findings.failovers.push(latest);
+        is_open
+    }
+
+    fn findings(&self) -> &dyn Any {
+        &self.findings
+    }
+
+    fn duplicate(&self) -> Box<dyn Reader> {
+        Box::new(self.clone())
+    }
+}
+
+impl<S: Strategy> FailoverReader<S> {
+    fn update(&mut self, now: Moment, latest: &mut Arc<Failover>) {
+        if latest.ended.is_none() && latest.win.as_ref().is_some_and(|win| self.strategy.is_over(now, win)) {
+            Arc::make_mut(latest).ended = Some(Mark::now(now.sim));
+        }
+        let last_end = latest.ended;
+        if let Some(ended) = last_end
+            && let Some(mut next) = self.strategy.begin(now, latest)
+        {
+            next.start_clock(ended);
+            self.waits = Waits::default();
+            self.findings.failovers.push(std::mem::replace(latest, Arc::new(next)));
+        }
+        if latest.win.is_none() {
+            self.advance(now, Arc::make_mut(latest), last_end.is_some());
+        }
+    }
+
+    fn advance(&mut self, now: Moment, failover: &mut Failover, is_new: bool) {
+        let Moment { sim, step, rules, .. } = now;
+        // A second fault can strike the leader before the first one is noticed.
+        if let Some(leader) = failover.previous.filter(|_| step.is_action() && failover.detection.is_none())
+            && (sim.node(leader).is_leader() || !sim.node(leader).is_up())
+            && let Some(worse) = S::failure(now, leader)
+            && ![worse.problem.id(), Problem::Crashed.id()].contains(&failover.cause.problem.id())
+        {
+            failover.cause.problem = worse.problem;
+            failover.cause.faults.merge(&worse.faults);
+        }
+        let survivor = self.strategy.advance(now, failover, is_new);
+        if is_new || !now.is_routine() {
+            self.waits.update(now, failover);
+        }
+        let Some(node) = now.winner.or(survivor) else { return };
+        failover.end_stall(sim);
+        failover.close_attempts(sim, node);
+        let choice = if now.winner.is_none() && !failover.is_reunion() {
+            Some(Choice::Recovered(Faults::of(repairs_since(sim, failover.began.at, &|_, _| true).all().last())))
+        } else if rules.counts_votes {
+            failover.count_votes(sim, node)
+        } else {
+            let chosen = self.chosen.clone().filter(|it| it.0 == node).map(|(_, choice)| choice);
+            chosen.or_else(|| (rules.choice)(sim, failover, node)).filter(|_| sim.disabled_rules() == 0)
+        };
+        failover.win = Some(Win::new(sim, failover, node, choice.unwrap_or(Choice::Unstated)));
+    }
+}
+
+impl Moment<'_> {
+    fn is_routine(self) -> bool {
+        !self.sim.kernel().changes.role_states && self.step.is_routine(self.sim)
+    }
+
+    /// Whether the `last` failover has only just ended, so that a node that missed its result can still undo it.
+    fn is_aftermath(self, last: &Failover) -> bool {
+        let since = self.sim.now().saturating_sub(2 * self.sim.failover_rules().timeout);
+        last.ended.is_some_and(|ended| ended.at >= since.max(self.sim.facts().last_fault_at()))
+    }
+
+    /// If the timeout that has just detected a failure was a third over before that failure, also blames what began it.
+    fn blame_head_start(self, failover: &mut Failover) {
+        let timed_out = self.detection.filter(|&it| failover.detection == Some(it) && it.means.timeout().is_some());
+        let Some((detection, leader)) = timed_out.zip(failover.previous) else { return };
+        let wait = Wait::before(self.sim, detection);
+        if wait.since + wait.timeout / 3 < failover.since.at
+            && (self.sim.has_service() || self.sim.facts().takes_part(detection.process))
+            && let Some(blame) = (self.rules.silence)(wait, leader)
+        {
+            failover.cause.faults.merge(&blame.decisive.filter(|it| it.mark < failover.since));
+        }
+    }
+
+    /// What keeps every node from taking over. `disconnected` gives the reason if nodes run, but none can compete.
+    fn obstacle(self, failover: &Failover, disconnected: fn(&dyn Simulation) -> Obstacle) -> Option<Obstacle> {
+        let sim = self.sim;
+        let own = (self.rules.obstacle)(sim, failover);
+        if own == Some(Obstacle::Failsafe) || sim.topology().nodes().any(|node| sim.facts().can_compete(node)) {
+            return own;
+        }
+        Some(if sim.nodes().any(|node| node.is_up()) { disconnected(sim) } else { Obstacle::NoneRunning })
+    }
+}
+
+/// A handover or a change of the voters takes some steps to depose the leader.
+fn pending_order(sim: &dyn Simulation, step: &Step, earlier: Option<Cause>) -> Option<Cause> {
+    let is_refused = step.reason.is_some() && step.notes.is_empty() && step.sent.is_empty();
+    let action = sim.current_action().filter(|_| !is_refused);
+    let problem = match action.as_ref().map(|it| &it.action.fault) {
+        Some(Fault::Transfer { .. }) => Problem::Handover,
+        Some(Fault::Resign(_) | Fault::TimeoutNow(_)) if step.process == sim.facts().last_elected() => {
+            Problem::Handover
+        }
+        Some(Fault::ChangeMember(..) | Fault::SetVoters(..)) => Problem::Reconfigured,
+        _ => return earlier.filter(|_| !step.notes.iter().any(|note| matches!(note, Note::TransferFailed { .. }))),
+    };
+    Some(Cause { problem, faults: Faults::of(&action) })
+}

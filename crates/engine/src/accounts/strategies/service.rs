@@ -1,0 +1,210 @@
+//! Leases, the ZooKeeper recipe and Kafka. A leader is lost once it can't renew its place at the service.
+
+use super::{Moment, Strategy};
+use crate::accounts::blame::{Blame, Faults, Wait, breaks_since, needed};
+use crate::accounts::failover::{Attempt, Cause, Defeat, Failover, Obstacle, Problem, Win};
+use crate::sim::journal::{Detection, Mark, Means};
+use crate::sim::{CoordinationState, Note, ProcessId, Simulation, Term};
+use std::sync::Arc;
+
+#[derive(Clone, Debug, Default)]
+pub struct Service {
+    /// The leader on the service's record.
+    holder: Option<(ProcessId, Term)>,
+    /// The server that counts down the old leader's session.
+    timekeeper: Option<ProcessId>,
+    /// How the old leader gave up by itself.
+    step_down: Option<Detection>,
+    /// Whether the leader was already cut off from the service when it learned of its win.
+    has_won_disconnected: bool,
+}
+
+impl Strategy for Service {
+    fn disconnection(sim: &dyn Simulation, leader: ProcessId) -> Option<Problem> {
+        (!sim.facts().reaches_working_server(leader)).then_some(Problem::NoService)
+    }
+
+    fn blame(now: Moment, leader: ProcessId, _: Problem) -> Faults {
+        let sim = now.sim;
+        needed(sim, &Faults::default(), &|only| !reaches_majority(sim, leader, &|a, b| only.connects(a, b)))
+    }
+
+    fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover> {
+        let sim = now.sim;
+        let leader = last.winner()?;
+        self.step_down = None;
+        let may_fail = now.step.is_action()
+            || now.step.is_random_pause()
+            || self.has_won_disconnected && last.ended < Some(Mark::now(sim));
+        if may_fail && let Some(cause) = Self::failure(now, leader) {
+            return Some(Failover::new(sim, Some(leader), cause, None));
+        }
+        let is_dismissed = now.detection.is_some_and(|it| !it.process.is_node());
+        if sim.node(leader).is_leader() && !is_dismissed && now.winner.is_none_or(|winner| winner == leader) {
+            return None;
+        }
+        if last.is_recovery() && now.is_aftermath(last) {
+            let last = Arc::make_mut(last);
+            // A service that was out of action dismisses the leader only once it is back.
+            if let Some(stall) = last.stalls.last().filter(|_| is_dismissed) {
+                last.cause.faults.merge(&stall.repairs);
+            }
+            last.reopen(sim, None);
+            return None;
+        }
+        // A standby's attempt to take the lease begins a failover only once it has succeeded.
+        let claim = sim.journal().latest_detection().filter(|it| Some(it.process) == now.winner);
+        let detection = now.detection.or(claim);
+        let mut failover = Failover::new(sim, Some(leader), depose(now, leader, detection), detection);
+        failover.began = claim.map_or(failover.began, |it| it.mark).max(last.ended?);
+        Some(failover)
+    }
+
+    fn advance(&mut self, now: Moment, failover: &mut Failover, is_new: bool) -> Option<ProcessId> {
+        let sim = now.sim;
+        if failover.detection.is_none_or(is_step_down) {
+            self.follow_countdown(now, failover);
+            self.notice(now, failover);
+            now.blame_head_start(failover);
+        }
+        if let Some(leader) = failover.previous {
+            failover.damage.check_replicas(sim, leader);
+        }
+        if now.is_routine() && !is_new {
+            return None;
+        }
+        failover.update_stall(sim, now.obstacle(failover, missing_service));
+        if is_new || !now.step.process?.is_node() {
+            let before = std::mem::replace(&mut self.holder, sim.facts().tenure_on_record());
+            let has_moved =
+                if is_new { self.holder.map(|it| it.0) != failover.previous } else { before != self.holder };
+            if has_moved && !matches!(now.step.notes[..], [Note::EpochRaised { .. }]) {
+                pass_turn(sim, failover, self.holder);
+            }
+        }
+        let is_undisputed = failover.detection.is_none() && self.holder.map(|(node, _)| node) == failover.previous;
+        failover.previous.filter(|&it| is_undisputed && sim.node(it).is_leader() && Self::problem(sim, it).is_none())
+    }
+
+    fn is_over(&mut self, now: Moment, win: &Win) -> bool {
+        self.has_won_disconnected = Self::problem(now.sim, win.node).is_some();
+        true
+    }
+}
+
+fn is_step_down(detection: Detection) -> bool {
+    matches!(detection.means, Means::SteppedDown(_))
+}
+
+impl Service {
+    /// A leader that steps down frees nothing at the service, so it is the one that noticed only if no other process does.
+    fn notice(&mut self, now: Moment, failover: &mut Failover) {
+        let Some(detection) = now.detection else { return };
+        let is_blocked = failover.current_stall().is_some();
+        let is_own = failover.previous == Some(detection.process);
+        if is_step_down(detection) {
+            self.step_down = Some(detection).filter(|_| is_own).or(self.step_down);
+            failover.notice_first(now.sim, self.step_down.filter(|_| is_blocked), None);
+        } else if is_own && detection.means == Means::OwnLease && self.step_down.is_some() {
+            failover.detection = self.step_down;
+        } else if is_blocked || failover.detection.is_some() || now.sim.facts().takes_part(detection.process) {
+            failover.detection = None;
+            failover.notice_first(now.sim, Some(detection), None);
+        }
+    }
+
+    /// Samples the countdown before it expires, because the server then discards the session.
+    fn follow_countdown(&mut self, now: Moment, failover: &mut Failover) {
+        let sim = now.sim;
+        let start = |process| Some(sim.inspect(process).leader_expiry?.0);
+        let began = failover.began.at;
+        let (from, counter, has_restarted) = match now.detection.filter(|it| it.means.timeout().is_some()) {
+            // A lease is counted down by each standby, or by a timer of the service.
+            Some(Detection { process, timer_set, .. }) if failover.countdown.from.is_none() && sim.now() > began => {
+                (start(process).or(timer_set.map(|it| it.at)), process, sim.node(process).started_at() >= began)
+            }
+            None if sim.now() == began || now.step.process.is_none_or(|process| !process.is_node()) => {
+                let latest = sim.topology().servers().filter_map(|server| Some((start(server)?, server))).max();
+                let before = std::mem::replace(&mut self.timekeeper, latest.map(|(_, server)| server));
+                let Some((from, server)) = latest else { return };
+                (Some(from), server, sim.now() > began && before != Some(server))
+            }
+            _ => return,
+        };
+        if from > failover.countdown.from {
+            let counts = |it: ProcessId| it == counter || !it.is_node() && !counter.is_node();
+            failover.countdown.from = from;
+            failover.countdown.restarted_by =
+                has_restarted.then(|| breaks_since(sim, began, &|a, b| counts(a) && counts(b)));
+        }
+    }
+}
+
+/// Why a `leader` that runs and is connected has lost its place.
+fn depose(now: Moment, leader: ProcessId, detection: Option<Detection>) -> Cause {
+    let sim = now.sim;
+    let unexplained = |problem: Problem| now.order.cloned().unwrap_or(problem.into());
+    let Some(detection) = detection else { return unexplained(Problem::Displaced) };
+    if let Some(order) =
+        sim.journal().reactions().rfind(|it| it.mark == detection.mark).and_then(|it| it.order.as_ref())
+    {
+        return Cause { problem: Problem::Forced(leader), faults: Faults::of([order]) };
+    }
+    let wait = Wait::before(sim, detection);
+    let is_ordered = now.order.is_some_and(|it| it.faults.all().iter().any(|order| order.mark.at > wait.since));
+    let blame = match detection.means {
+        Means::Rebalance => return Problem::NotPreferred.into(),
+        Means::Ordered | Means::Vacant | Means::OwnLease => return unexplained(Problem::Displaced),
+        _ => (now.rules.silence)(wait, leader).filter(|it| !is_ordered || !it.decisive.is_empty()),
+    };
+    match (detection.means, blame) {
+        (Means::SteppedDown(cause), None) => unexplained(Problem::SteppedDown(cause)),
+        (Means::SteppedDown(_), Some(Blame { silence, faults, .. })) => {
+            Cause { problem: Problem::Unanswered(silence), faults }
+        }
+        (_, None) if now.order.is_some() => unexplained(Problem::Displaced),
+        (_, blame) => {
+            let Blame { silence, faults, .. } = blame.unwrap_or_default();
+            Cause { problem: Problem::Unheard(detection.process, silence), faults }
+        }
+    }
+}
+
+/// Records that the service has moved on to `holder`, past any node whose turn it was.
+fn pass_turn(sim: &dyn Simulation, failover: &mut Failover, holder: Option<(ProcessId, Term)>) {
+    if let Some(attempt) = failover.attempts.last_mut().filter(|attempt| attempt.defeat.is_none()) {
+        let node = attempt.node;
+        let since = attempt.began.at.min(sim.now().saturating_sub(sim.failover_rules().timeout));
+        let has_restarted = sim.node(node).is_up() && sim.node(node).started_at() > since;
+        // A node that missed the answer to its claim takes its own lease again. Nothing has expired.
+        if let Some((_, term)) = holder.filter(|&(holder, _)| holder == node && !has_restarted)
+            && matches!(sim.service_record(), Some(CoordinationState::Lease { .. }))
+        {
+            attempt.term = Some(term);
+            return;
+        }
+        attempt.faults = breaks_since(sim, since, &|from, to| from == node && (to == node || !to.is_node()));
+        attempt.defeat = Some((Mark::now(sim), if has_restarted { Defeat::OldSession } else { Defeat::Unavailable }));
+    }
+    if let Some((node, term)) = holder {
+        failover.add_attempt(Attempt::new(node, Some(term), Mark::now(sim)));
+    }
+}
+
+/// Whether `node` `connects` to a server that connects to a majority of the servers.
+fn reaches_majority(sim: &dyn Simulation, node: ProcessId, connects: &dyn Fn(ProcessId, ProcessId) -> bool) -> bool {
+    let topology = sim.topology();
+    let peers = |server| topology.servers().filter(|&peer| connects(server, peer)).count();
+    topology.servers().any(|server| connects(node, server) && 2 * peers(server) > topology.servers.into())
+}
+
+fn missing_service(sim: &dyn Simulation) -> Obstacle {
+    let has_healed = |a, b| sim.node(a).is_up() && sim.node(b).is_up() && sim.network().is_intact(a, b);
+    if sim.network().config.tcp && sim.topology().nodes().any(|node| reaches_majority(sim, node, &has_healed)) {
+        Obstacle::Backoff
+    } else if sim.topology().servers().any(|server| sim.facts().reaches_working_server(server)) {
+        Obstacle::ServiceUnreachable
+    } else {
+        Obstacle::ServiceDown { members: sim.service_quorum().map_or(sim.topology().servers.into(), |it| it.total) }
+    }
+}

@@ -1,0 +1,119 @@
+//! What has stopped or slowed each process and each directed link. A process counts as the link to itself.
+
+use super::{Culprit, Journal, Mark};
+use crate::sim::{Flight, Kernel, Micros, ProcessId};
+
+/// Past this many on one link, the oldest hindrance that has ended is forgotten.
+const MAX_HINDRANCES: usize = 16;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Harm {
+    /// The process is down or paused.
+    Stopped,
+    Cut,
+    /// After a cut, the link waits for TCP to retransmit.
+    Backoff,
+    /// Lost packets had to be resent.
+    Resent,
+    /// Messages took longer.
+    Delayed,
+    /// Disk writes took longer.
+    SlowDisk,
+    /// The process's clock runs fast by this many parts per million.
+    Drift(i32),
+    /// The process's timers have a new duration, from the setting with this key.
+    Retimed(u8),
+}
+
+/// One action's harm to one link or process.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Hindrance {
+    pub harm: Harm,
+    pub fault: Culprit,
+    pub began: Mark,
+    /// When it was repaired, or when the last message or write that it delayed is through. `Micros::MAX` until a repair.
+    pub until: Micros,
+    /// The most that it has moved a message, disk write or timer.
+    pub delay: Micros,
+    pub repair: Culprit,
+}
+
+impl Hindrance {
+    /// Whether it lets nothing through.
+    pub fn is_break(&self) -> bool {
+        matches!(self.harm, Harm::Stopped | Harm::Cut | Harm::Backoff)
+    }
+}
+
+/// A message that was dropped or lost at random.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Loss {
+    pub flight: Flight,
+    pub fault: Culprit,
+}
+
+impl Journal {
+    /// The hindrances on one link, oldest first.
+    pub fn hindrances(&self, from: ProcessId, to: ProcessId) -> &[Hindrance] {
+        self.hindrances.get(&(from, to)).map_or(&[], Vec::as_slice)
+    }
+
+    /// Every hindrance, with the ends of its link.
+    pub fn all_hindrances(&self) -> impl Iterator<Item = (ProcessId, ProcessId, &Hindrance)> {
+        self.hindrances.iter().flat_map(|(&(from, to), list)| list.iter().map(move |it| (from, to, it)))
+    }
+
+    /// The latest losses, oldest first.
+    pub fn losses(&self) -> impl Iterator<Item = &Loss> {
+        self.losses.iter()
+    }
+}
+
+impl Kernel {
+    /// Records a hindrance, or extends the one that the same fault has already caused.
+    pub(in crate::sim) fn hinder(
+        &mut self,
+        link: (ProcessId, ProcessId),
+        harm: Harm,
+        fault: Culprit,
+        delay: Micros,
+        until: Micros,
+    ) {
+        if !self.history.is_enabled() {
+            return;
+        }
+        let began = self.mark();
+        let list = self.facts.journal.hindrances.entry(link).or_default();
+        let continues =
+            |it: &&mut Hindrance| it.harm == harm && it.fault == fault && (fault.is_some() || it.until >= began.at);
+        if let Some(known) = list.iter_mut().rfind(continues) {
+            known.until = known.until.max(until);
+            known.delay = known.delay.max(delay);
+            return;
+        }
+        if list.len() >= MAX_HINDRANCES {
+            let ended = list.iter().position(|it| it.until <= began.at);
+            if let Some(dispensable) = ended.or(list.iter().rposition(|it| it.harm == harm)) {
+                list.remove(dispensable);
+            }
+        }
+        list.push(Hindrance { harm, fault, began, until, delay, repair: None });
+    }
+
+    /// Records that the current step begins a harm that lasts, or repairs it.
+    #[inline]
+    pub(in crate::sim) fn set_harm(&mut self, link: (ProcessId, ProcessId), harm: Harm, begins: bool) {
+        if !self.history.is_enabled() {
+            return;
+        }
+        let action = self.current_action();
+        if begins {
+            return self.hinder(link, harm, action, 0, Micros::MAX);
+        }
+        let list = self.facts.journal.hindrances.get_mut(&link).into_iter().flatten();
+        for hindrance in list.filter(|it| it.harm == harm && it.until > self.now) {
+            hindrance.until = self.now;
+            hindrance.repair = action.clone().filter(|_| harm != Harm::Backoff);
+        }
+    }
+}

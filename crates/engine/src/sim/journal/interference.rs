@@ -1,0 +1,88 @@
+//! Attributes each lost or late message and each slow disk write to the action that changed the network or the disk.
+
+use super::{Culprit, Harm, Loss, append};
+use crate::sim::{FIRST_STORE_KIND, Flight, Kernel, Micros, NetworkConfig, ProcessId};
+
+/// A configuration that does harm only once a message or a write meets it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(in crate::sim) enum Dial {
+    Link(ProcessId, ProcessId),
+    Disk(ProcessId),
+    /// The network setting with this key.
+    Network(u8),
+}
+
+impl Kernel {
+    pub(in crate::sim) fn journal_dial(&mut self, dial: Dial) {
+        if self.history.is_enabled() {
+            self.facts.journal.dials.insert(dial, self.current_action());
+        }
+    }
+
+    /// The action that set the override `own` if there is one, and otherwise the network's setting.
+    fn turned_by(&self, own: Option<Dial>, network_key: u8) -> Culprit {
+        self.facts.journal.dials.get(&own.unwrap_or(Dial::Network(network_key)))?.clone()
+    }
+
+    pub(in crate::sim) fn cause_of_packet_loss(&self, from: ProcessId, to: ProcessId) -> Culprit {
+        self.turned_by(
+            self.network.link(from, to).overrides.loss.map(|_| Dial::Link(from, to)),
+            NetworkConfig::LOSS_KEY,
+        )
+    }
+
+    pub(in crate::sim) fn journal_loss(&mut self, flight: Flight, fault: Culprit) {
+        if self.history.is_enabled() && flight.message.kind < FIRST_STORE_KIND {
+            append(&mut self.facts.journal.losses, Loss { flight, fault });
+        }
+    }
+
+    /// Whether an action may have made a message late. This keeps `journal_transit` out of healthy runs.
+    #[inline]
+    pub(in crate::sim) fn has_slowdowns(&self) -> bool {
+        self.history.is_enabled() && !(self.facts.journal.dials.is_empty() && self.delay_filters.is_empty())
+    }
+
+    /// Records what delays the message at `index` in `flights`, which has just left.
+    #[inline(never)]
+    pub(in crate::sim) fn journal_transit(&mut self, index: u32, arrives_at: Micros) {
+        let message = self.flights[index as usize].message;
+        let link @ (from, to) = (message.from, message.to);
+        let mut transit = arrives_at - self.now;
+        if let Some(filter) = self.delay_filter_for(&message).cloned() {
+            transit = transit.saturating_sub(filter.delay);
+            self.hinder(link, Harm::Delayed, filter.action, filter.delay, arrives_at);
+        }
+        let (_, longest) = self.network.latency(from, to);
+        let own = self.network.link(from, to).overrides.latency.map(|_| Dial::Link(from, to));
+        let (fault, delay) = if transit > longest && self.network.config.tail_probability > 0 {
+            (self.turned_by(None, NetworkConfig::TAIL_KEY), transit - longest)
+        } else {
+            (self.turned_by(own, NetworkConfig::LATENCY_KEY), transit.min(longest).saturating_sub(self.usual_latency))
+        };
+        if fault.is_some() && delay > 0 {
+            self.hinder(link, Harm::Delayed, fault, delay, arrives_at);
+        }
+    }
+
+    /// Records that a lost packet keeps a link waiting for `delay` in all, until the time `until`.
+    #[inline(never)]
+    pub(in crate::sim) fn journal_resend(&mut self, from: ProcessId, to: ProcessId, delay: Micros, until: Micros) {
+        if self.network.is_blocked(from, to) {
+            let both_ways = [(from, to), (to, from)].into_iter().flat_map(|(a, b)| self.facts.journal.hindrances(a, b));
+            let cut = both_ways.filter(|it| it.harm == Harm::Cut).rev().max_by_key(|it| it.until);
+            return self.hinder((from, to), Harm::Backoff, cut.and_then(|it| it.fault.clone()), delay, until);
+        }
+        let loses_acks = self.network.config.tcp && self.network.drops_everything(to, from);
+        let fault = if loses_acks { self.cause_of_packet_loss(to, from) } else { self.cause_of_packet_loss(from, to) };
+        self.hinder((from, to), Harm::Resent, fault, delay, until);
+    }
+
+    pub(in crate::sim) fn journal_disk_write(&mut self, slot: usize, latency: Micros) {
+        let process = self.topology.process_at(slot);
+        let own = (self.runtimes[slot].disk != Default::default()).then_some(Dial::Disk(process));
+        if let fault @ Some(_) = self.turned_by(own, NetworkConfig::DISK_KEY) {
+            self.hinder((process, process), Harm::SlowDisk, fault, latency, self.now + latency);
+        }
+    }
+}

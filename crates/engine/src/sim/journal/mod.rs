@@ -1,0 +1,108 @@
+//! The evidence from which a run is explained. The simulator records each cause where it acts, and draws no conclusions.
+//!
+//! - A [`Hindrance`] or a [`Loss`] says what an action did to a process or to its messages.
+//! - A [`Reaction`] says how a node changed its role, and what prompted that.
+//!
+//! The journal rewinds with the run, and stays empty in a run without a history.
+
+mod detection;
+mod hindrances;
+mod interference;
+mod reactions;
+
+pub use detection::{Detection, FailoverRules, Means};
+pub use hindrances::{Harm, Hindrance, Loss};
+pub(in crate::sim) use interference::Dial;
+pub use reactions::Reaction;
+
+use super::{Action, EventId, Kernel, Micros, ProcessId, Simulation, Term};
+use std::any::Any;
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+
+/// The journal keeps this many reactions, and as many losses.
+const MAX_ENTRIES: usize = 256;
+
+/// The step in which something happened.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub struct Mark {
+    pub at: Micros,
+    /// The step's first event.
+    pub event: EventId,
+}
+
+impl Mark {
+    pub(crate) fn now(sim: &dyn Simulation) -> Mark {
+        sim.kernel().mark()
+    }
+}
+
+/// An action that took effect. Roles such as `leader` are replaced by the nodes that held them.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct InjectedFault {
+    pub mark: Mark,
+    /// Its position among the history's actions.
+    pub index: usize,
+    pub action: Action,
+}
+
+/// The action behind a piece of evidence. `None` stands for the scenario's own packet loss and random pauses.
+pub type Culprit = Option<Arc<InjectedFault>>;
+
+#[derive(Clone, Debug, Default)]
+pub struct Journal {
+    /// The latest action, unless it failed.
+    pub(in crate::sim) action: Culprit,
+    hindrances: BTreeMap<(ProcessId, ProcessId), Vec<Hindrance>>,
+    losses: VecDeque<Loss>,
+    reactions: VecDeque<Reaction>,
+    /// The action that last turned each dial.
+    dials: BTreeMap<Dial, Culprit>,
+    detection: Option<Detection>,
+    /// The leader on the service's record.
+    holder: Option<(ProcessId, Term)>,
+}
+
+fn append<T>(entries: &mut VecDeque<T>, entry: T) {
+    if entries.len() == MAX_ENTRIES {
+        entries.pop_front();
+    }
+    entries.push_back(entry);
+}
+
+/// # Evidence
+impl dyn Simulation {
+    /// What each action has done, and how the nodes have reacted.
+    pub fn journal(&self) -> &Journal {
+        &self.kernel().facts.journal
+    }
+
+    /// The action that the latest step applied.
+    pub fn current_action(&self) -> Culprit {
+        self.kernel().current_action()
+    }
+}
+
+impl Kernel {
+    fn mark(&self) -> Mark {
+        Mark { at: self.now, event: self.step_event() }
+    }
+
+    pub(in crate::sim) fn current_action(&self) -> Culprit {
+        self.facts.journal.action.as_ref().filter(|action| action.mark == self.mark()).cloned()
+    }
+}
+
+/// Reads the journal as it grows, on behalf of a higher layer. A reader rewinds with the run, and can't change it.
+pub trait Reader: std::fmt::Debug + Send + Sync {
+    /// Called after each step that isn't routine. Returns whether to call it after the next step in any case.
+    fn read(&mut self, sim: &dyn Simulation) -> bool;
+    fn findings(&self) -> &dyn Any;
+    fn duplicate(&self) -> Box<dyn Reader>;
+}
+
+impl Clone for Box<dyn Reader> {
+    fn clone(&self) -> Self {
+        self.duplicate()
+    }
+}
