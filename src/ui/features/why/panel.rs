@@ -47,7 +47,6 @@ pub fn WhyPanel(session: Session) -> impl IntoView {
 
 /// The latest event that changed the account of a failover.
 fn progress_of(sim: &dyn Simulation) -> EventId {
-    let facts = sim.facts();
     let Some(failover) = sim.accounts().latest_failover() else { return 0 };
     let cost = sim.accounts().cost(failover);
     let writes = cost.corruption.iter().chain(&cost.rejection).map(|write| write.event);
