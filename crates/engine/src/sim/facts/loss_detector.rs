@@ -90,7 +90,8 @@ impl LossDetector {
         let (leader, _) = *self.leaders.last()?;
         let is_outage = sim.has_node_quorums() && sim.facts().outage_periods().is_ongoing();
         let is_replaced = winner.is_some_and(|it| it != leader) || seen.is_some_and(|it| !it.process.is_node());
-        if !has_failed && !is_replaced && sim.node(leader).is_leader() && !(is_outage && self.state == State::Led) {
+        let is_deposed = is_replaced || !sim.node(leader).is_leader() || is_outage && self.state == State::Led;
+        if !has_failed && !is_deposed {
             self.state = if is_outage { State::Elected } else { State::Led };
             self.leaders.retain(|it| sim.node(it.0).is_leader());
             return None;
