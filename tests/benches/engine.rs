@@ -5,7 +5,10 @@
 
 use conclave_engine::accounts::Explained;
 use conclave_engine::protocols::raft::{Raft, Settings};
-use conclave_engine::sim::{Fault, Initiator, MILLISECOND, SECOND, Simulation, Target, World, WorldConfig};
+use conclave_engine::sim::{
+    Fault, Initiator, MILLISECOND, Micros, NetworkConfig, SECOND, SettingScope, Simulation, Target, Value, World,
+    WorldConfig,
+};
 use std::hint::black_box;
 use std::time::Instant;
 
@@ -19,6 +22,7 @@ fn main() {
     let (checks, history) = (overhead_percent(with_history, with_checks), overhead_percent(baseline, with_history));
     println!("invariant checks add {checks:.0}% to a step, history adds {history:.0}%");
     bench_failover();
+    bench_long_run();
 }
 
 fn overhead_percent(without: f64, with: f64) -> f64 {
@@ -71,6 +75,23 @@ fn bench_failover() {
     });
     let mean = steps as f64 / seed as f64;
     println!("cold election and failover: {rate:>8.0} runs per second, {mean:.1} events each");
+}
+
+/// Measures whether explaining a failover gets slower as the earlier ones pile up. Packet loss keeps deposing the leader.
+fn bench_long_run() {
+    let seconds_for = |simulated: Micros| {
+        median(|| {
+            let mut world = new_world(true, true);
+            let loss = Value::Probability(300_000);
+            world
+                .inject(Initiator::Script, &Fault::ChangeSetting(SettingScope::Network, NetworkConfig::LOSS_KEY, loss));
+            let start = Instant::now();
+            world.run_until(simulated);
+            start.elapsed().as_secs_f64()
+        })
+    };
+    let ratio = seconds_for(10_000 * SECOND) / seconds_for(1_000 * SECOND);
+    println!("with history and 30% packet loss, ten times the simulated time takes {ratio:.1} times as long");
 }
 
 fn run_until_elected(world: &mut World<Raft>) {

@@ -6,9 +6,8 @@
 //! ```
 //!
 //! After each eventful step, one of three `strategies` (quorum, service or ranking) decides whether a leader was lost,
-//! and what it lacked. It then asks `blame` for the faults, which come only from the [journal](crate::sim::journal).
-//! To learn which faults an account names, read `blame`, and then each strategy's `blame` and `depose`.
-//! `algorithms` has what is particular to one protocol.
+//! and follows the failover to its end. It asks `blame` for the cause, whose faults come only from the
+//! [journal](crate::sim::journal). `algorithms` has what is particular to one protocol.
 
 mod algorithms;
 mod blame;
@@ -17,9 +16,11 @@ mod strategies;
 
 pub use algorithms::Explained;
 
-use crate::sim::Simulation;
+use crate::sim::facts::Step;
+use crate::sim::journal::Detection;
+use crate::sim::{ProcessId, Simulation};
 use algorithms::Rules;
-use failover::Failover;
+use failover::{Cause, Failover};
 use std::sync::Arc;
 
 /// The accounts of a run so far, from `sim.accounts()`. They rewind with the run, and outlast the journal's limits.
@@ -28,6 +29,20 @@ pub struct Accounts<'a> {
     sim: &'a dyn Simulation,
     rules: &'a Rules,
     failovers: &'a [Arc<Failover>],
+}
+
+/// The step that the run has just taken.
+#[derive(Clone, Copy)]
+pub(crate) struct Moment<'a> {
+    sim: &'a dyn Simulation,
+    step: &'a Step,
+    rules: &'a Rules,
+    /// What a process has just noticed. A leader that resigns has noticed nothing.
+    detection: Option<Detection>,
+    /// The node whose tenure has just begun.
+    winner: Option<ProcessId>,
+    /// A pending request to hand over or to change the voters.
+    order: Option<&'a Cause>,
 }
 
 #[derive(Clone, Debug)]

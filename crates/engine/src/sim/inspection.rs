@@ -28,7 +28,7 @@ pub trait Inspect<P: Protocol = Self> {
 
     /// How the protocol detects a lost leader and chooses the next one.
     fn failover_rules(_settings: &P::Settings) -> FailoverRules {
-        FailoverRules::new(super::SECOND, &["election_timeout"], false)
+        FailoverRules::new(super::SECOND, super::SECOND / 4, &["election_timeout"], false)
     }
 
     /// The symbols that the stage's legend explains: those that a failover shows most, and at most seven.

@@ -72,7 +72,7 @@ pub(crate) struct Kernel {
     pub timers: Timers,
     pub network: Network,
     /// The longest one-way latency before any action.
-    pub(super) usual_latency: Micros,
+    pub usual_latency: Micros,
     pub pauses: PauseConfig,
     pub runtimes: Vec<ProcessRuntime>,
     pub statuses: Vec<Status>,

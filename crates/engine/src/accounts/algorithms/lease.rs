@@ -10,12 +10,12 @@ use crate::sim::{Micros, NodeSet, ProcessId, Promotion, Simulation, Value};
 
 impl Explained for crate::protocols::lease::Process {
     fn accounts() -> Box<dyn Reader> {
-        reader::<Service>(Rules { silence, wait, choice, obstacle, ..Rules::NONE })
+        reader::<Service>(Rules { explain_timeout, wait, choice, obstacle, ..Rules::NONE })
     }
 }
 
 /// A standby sees the leader's renewals only through the service.
-fn silence(wait: Wait, leader: ProcessId) -> Option<Blame> {
+fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let service = ProcessId::Server(1);
     let renewals = Wait { waiter: service, ..wait }.for_heartbeats(leader).filter(|_| wait.waiter != leader);
     Blame::either([renewals, wait.for_replies(service).filter(|_| wait.waiter != service)])

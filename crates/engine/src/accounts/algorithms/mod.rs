@@ -35,8 +35,8 @@ pub struct Rules {
     pub counts_votes: bool,
     /// Whether a node is still passing a message on, where heartbeats and elections travel from node to node.
     pub is_relaying: Option<fn(Node) -> bool>,
-    /// What kept this leader's heartbeats from a waiting node.
-    pub silence: fn(Wait, ProcessId) -> Option<Blame>,
+    /// What kept this leader's heartbeats or renewals from a waiting process.
+    pub explain_timeout: fn(Wait, ProcessId) -> Option<Blame>,
     /// Whether a node gives up on the shared election in the step, and starts it again.
     pub restarts: fn(&dyn Simulation, &Step) -> bool,
     /// The node that the step chooses, although it doesn't lead yet.
@@ -53,13 +53,17 @@ impl Rules {
     pub const NONE: Rules = Rules {
         counts_votes: false,
         is_relaying: None,
-        silence: |wait, leader| wait.for_heartbeats(leader),
+        explain_timeout: |wait, leader| wait.for_heartbeats(leader),
         restarts: |_, _| false,
         chooses: |_, _| None,
         choice: |_, _, _| None,
         wait: |_, _, _, _| None,
         obstacle: |_, _| None,
     };
+
+    pub fn relays(&self) -> bool {
+        self.is_relaying.is_some()
+    }
 }
 
 /// A setting of the service, or else of the first node.

@@ -13,7 +13,7 @@ impl Explained for crate::protocols::ring::Ring {
     fn accounts() -> Box<dyn Reader> {
         reader::<Ranking>(Rules {
             is_relaying: Some(|node| node.timer_due_at(RingTimer::Ack.number()).is_some()),
-            silence,
+            explain_timeout,
             restarts: |sim, step| step.is_timer(sim, "election"),
             wait,
             choice: |sim, _, node| Some(Choice::by_id(sim, node)),
@@ -39,15 +39,15 @@ fn successors(sim: &dyn Simulation, node: ProcessId) -> impl DoubleEndedIterator
 }
 
 /// A node gets heartbeats from its nearest predecessor that has them, so this walks back toward the leader.
-fn silence(wait: Wait, leader: ProcessId) -> Option<Blame> {
+fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let mut ways = Vec::new();
     // The ring closed around the missing higher IDs when it elected this leader.
     let gone = higher_ids(wait.sim, leader) - wait.sim.node(leader).connected_nodes();
     for sender in successors(wait.sim, wait.waiter).rev().filter(|&node| !gone.contains(node)) {
         let link = wait.for_heartbeats(sender);
         let is_skipped = link.as_ref().is_some_and(|it| it.silence == Silence::Stopped(sender));
-        if sender != leader && !is_skipped && link.as_ref().is_none_or(|it| it.decisive.is_empty()) {
-            ways.extend(silence(Wait { waiter: sender, ..wait }, leader));
+        if sender != leader && !is_skipped && link.as_ref().is_none_or(|it| !it.is_certain) {
+            ways.extend(explain_timeout(Wait { waiter: sender, ..wait }, leader));
         }
         ways.extend(link);
         if sender == leader || !is_skipped {

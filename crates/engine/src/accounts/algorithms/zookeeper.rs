@@ -10,18 +10,16 @@ use crate::sim::{CoordinationState, NodeSet, Note, ProcessId, Simulation};
 
 impl Explained for crate::protocols::zookeeper::Process {
     fn accounts() -> Box<dyn Reader> {
-        reader::<Service>(Rules { silence, wait, choice, ..Rules::NONE })
+        reader::<Service>(Rules { explain_timeout, wait, choice, ..Rules::NONE })
     }
 }
 
 /// A client relies on the one server that it is connected to, and that server on the rest of the ensemble.
-fn silence(wait: Wait, leader: ProcessId) -> Option<Blame> {
+fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let step = &wait.sim.kernel().facts.step;
     let closed =
         step.notes.iter().find_map(|&it| if let Note::Disconnected { server } = it { Some(server) } else { None });
-    // A client gives up on a silent server after two thirds of its session timeout.
-    let read = Wait { timeout: wait.timeout * 2 / 3, ..wait };
-    let own = closed.map_or_else(|| wait.for_heartbeats(leader), |server| read.for_replies(server));
+    let own = closed.map_or_else(|| wait.for_heartbeats(leader), |server| wait.for_replies(server));
     let server = closed.unwrap_or(wait.waiter);
     let peers = wait.sim.topology().servers().filter(|&peer| peer != server);
     let ensemble: Vec<Blame> = peers.filter_map(|peer| Wait { waiter: server, ..wait }.for_heartbeats(peer)).collect();

@@ -1,21 +1,16 @@
 //! Blames the crashes, pauses and cuts that keep processes apart.
 
-use super::{Blame, Faults};
+use super::Faults;
 use crate::sim::journal::Hindrance;
 use crate::sim::{Micros, NodeSet, ProcessId, Simulation};
 
 /// The cluster as it would be now if only these `faults` had been injected.
 pub struct Only<'a> {
     sim: &'a dyn Simulation,
-    faults: &'a Faults,
+    pub faults: &'a Faults,
 }
 
 impl Only<'_> {
-    /// Whether they would still have caused the silence behind `blame`. The scenario's own packet loss always does.
-    pub fn causes(&self, blame: &Blame) -> bool {
-        blame.faults.without(self.faults).is_empty() || blame.decisive.all().iter().any(|it| self.faults.contains(it))
-    }
-
     fn is_open(&self, from: ProcessId, to: ProcessId) -> bool {
         let remains = |it: &Hindrance| it.fault.as_ref().is_none_or(|fault| self.faults.contains(fault));
         !self
@@ -45,9 +40,14 @@ impl Only<'_> {
     }
 }
 
-/// Starts from every unrepaired break and the `suspects`, and leaves out each fault without which `is_broken` still holds.
+/// Starts from every unrepaired crash, pause and cut, and leaves out each one without which `is_broken` still holds.
 /// It tries the newest first, so of two faults that each suffice, the earlier remains. Empty if even all of them don't suffice.
-pub fn needed(sim: &dyn Simulation, suspects: &Faults, is_broken: &dyn Fn(&Only) -> bool) -> Faults {
+pub fn needed(sim: &dyn Simulation, is_broken: &dyn Fn(&Only) -> bool) -> Faults {
+    needed_among(sim, &Faults::default(), is_broken)
+}
+
+/// Like `needed`, but also starts from the `suspects`.
+pub fn needed_among(sim: &dyn Simulation, suspects: &Faults, is_broken: &dyn Fn(&Only) -> bool) -> Faults {
     let mut faults = breaks_since(sim, sim.now(), &|_, _| true);
     faults.merge(suspects);
     if !is_broken(&Only { sim, faults: &faults }) {
@@ -71,7 +71,7 @@ pub fn stopping(sim: &dyn Simulation, process: ProcessId) -> Faults {
 pub fn separating(sim: &dyn Simulation, nodes: NodeSet, peers: NodeSet) -> Faults {
     let gains_nothing =
         |only: &Only, node| (peers - sim.node(node).connected_nodes()).nodes().all(|peer| !only.connects(node, peer));
-    needed(sim, &Faults::default(), &|only| nodes.nodes().all(|node| gains_nothing(only, node)))
+    needed(sim, &|only| nodes.nodes().all(|node| gains_nothing(only, node)))
 }
 
 /// Selects directed links. A process counts as the link to itself.

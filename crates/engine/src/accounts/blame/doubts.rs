@@ -1,6 +1,7 @@
 //! Explains why a node gave up on a leader that was running and connected.
 
 use super::{Blame, Faults, Wait, breaks_since, repairs_since};
+use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem};
 use crate::sim::facts::StepDownCause;
 use crate::sim::journal::{Hindrance, Means, Reaction};
@@ -12,18 +13,14 @@ pub fn tenure_start(sim: &dyn Simulation, leader: ProcessId) -> Micros {
     sim.facts().tenures().iter().rfind(|it| it.process == leader && it.from < sim.now()).map_or(0, |it| it.from)
 }
 
-/// `first` began a node's spell without a leader. `silence` says what kept the leader's heartbeats from a waiting node.
-pub fn explain_doubt(
-    sim: &dyn Simulation,
-    leader: ProcessId,
-    first: &Reaction,
-    silence: fn(Wait, ProcessId) -> Option<Blame>,
-) -> Option<Cause> {
+/// Why the node of the reaction `first` began its spell without a leader.
+pub fn explain_doubt(now: Moment, leader: ProcessId, first: &Reaction) -> Option<Cause> {
+    let sim = now.sim;
     let doubt = first.doubt?;
     let node = first.node;
     let elected_at = tenure_start(sim, leader);
     let wait = Wait::before(sim, doubt);
-    let blame_since = |since| silence(Wait { since, ..wait }, leader);
+    let blame_since = |since| (now.rules.explain_timeout)(Wait { since, ..wait }, leader);
     // The next heartbeat reassures a node that was merely told to forget its leader.
     let has_forgotten = first.order.as_ref().is_some_and(|it| matches!(it.action.fault, Fault::ForgetLeader(_)));
     let is_unreassured = has_forgotten && blame_since(first.mark.at).is_some();
@@ -43,7 +40,8 @@ pub fn explain_doubt(
             return Some(resume);
         }
         means => {
-            let since = wait.since.max(elected_at.min(sim.now().saturating_sub(wait.timeout)));
+            // A wait that began under an earlier leader counts from this one's win, but for at least one timeout.
+            let since = wait.since.max(elected_at.min(sim.now().saturating_sub(sim.failover_rules().timeout)));
             // A candidate without a leader is also waiting for an answer.
             let unanswered =
                 || Wait { since, ..wait }.for_replies(leader).filter(|_| matches!(means, Means::Leaderless(_)));
@@ -79,6 +77,6 @@ fn awaited_repairs(sim: &dyn Simulation, leader: ProcessId, first: &Reaction, fa
         let is_total = |fault: &Fault| !matches!(fault, Fault::CutLink { .. }) || has_rebuffed;
         it.is_break() && it.fault.as_ref().is_some_and(|fault| faults.contains(fault) && is_total(&fault.action.fault))
     };
-    let hindrances = [first.node, leader].into_iter().flat_map(|to| sim.journal().hindrances(first.node, to));
-    Faults::of(hindrances.filter(kept_away).flat_map(|it| &it.repair))
+    let own = sim.journal().all_hindrances().filter(|&(from, to, _)| from == first.node || to == first.node);
+    Faults::of(own.map(|(.., it)| it).filter(kept_away).flat_map(|it| &it.repair))
 }

@@ -1,59 +1,49 @@
-//! Finds faults in the journal. The aim is a set that deposes the leader by itself, without any needless fault.
+//! Decides the [`Cause`] of a failover. The aim is a set of faults that deposes the leader by itself, and no bystanders.
 //!
-//! - If the leader is stopped or cut off, `breaks` keeps the crashes, pauses and cuts without which it wouldn't be.
-//! - Otherwise, some process gave up on it. `doubts` finds out whether that process obeyed an action, or timed out.
-//! - For a timeout, `silence` weighs what happened to the messages that the process was waiting for.
+//! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
+//! 2. Otherwise, `quorum`, `ranking` or `service` finds the processes that gave up on it. Each of them either obeyed
+//!    an action (`doubts`, `orders`) or timed out. For a timeout, `silence` names what kept the messages away.
+//! 3. Until the loss is noticed, [`amend`] adds any further fault that stops or disconnects the leader in another way.
+//!
+//! Two processes are *connected* if both run and neither direction of their link is cut. Packet loss, dropped messages
+//! and delays never disconnect them, however severe, and so lead to step 2.
 
 mod breaks;
 mod doubts;
+mod faults;
+pub(super) mod orders;
+pub(super) mod quorum;
+pub(super) mod ranking;
+pub(super) mod service;
 mod silence;
 
-pub(super) use breaks::{Only, breaks_since, needed, repairs_since, separating, stopping};
+pub(super) use breaks::{breaks_since, needed, repairs_since, separating, stopping};
 pub(super) use doubts::{explain_doubt, tenure_start};
+pub use faults::Faults;
 pub(super) use silence::{Blame, Wait};
 
-use crate::sim::journal::InjectedFault;
-use std::sync::Arc;
+use super::Moment;
+use super::failover::{Cause, Failover, Problem};
+use crate::sim::ProcessId;
 
-/// A set of faults, in the order in which they were injected.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Faults(Vec<Arc<InjectedFault>>);
+/// The cause of a `problem` that is plain from the state of the processes and links.
+pub(super) fn failure(now: Moment, leader: ProcessId, problem: Problem) -> Cause {
+    let sim = now.sim;
+    let faults = match problem {
+        Problem::NoQuorum { .. } => needed(sim, &|only| !sim.is_quorum(leader, only.connected_nodes(leader))),
+        Problem::NoService => needed(sim, &|only| !service::reaches_majority(sim, leader, &|a, b| only.connects(a, b))),
+        Problem::CutOff(followers) => ranking::cutting_off(now, leader, followers),
+        Problem::Rival(rival) => ranking::reuniting(sim, leader, rival),
+        _ => stopping(sim, leader),
+    };
+    Cause { problem, faults }
+}
 
-impl Faults {
-    pub fn all(&self) -> &[Arc<InjectedFault>] {
-        &self.0
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
-    pub(super) fn of<'a>(faults: impl IntoIterator<Item = &'a Arc<InjectedFault>>) -> Faults {
-        let mut set = Faults::default();
-        faults.into_iter().for_each(|fault| set.add(fault));
-        set
-    }
-
-    fn add(&mut self, fault: &Arc<InjectedFault>) {
-        if let Err(position) = self.0.binary_search_by_key(&fault.mark, |known| known.mark) {
-            self.0.insert(position, fault.clone());
-        }
-    }
-
-    fn contains(&self, fault: &InjectedFault) -> bool {
-        self.0.binary_search_by_key(&fault.mark, |known| known.mark).is_ok()
-    }
-
-    pub fn merge(&mut self, other: &Faults) {
-        other.0.iter().for_each(|fault| self.add(fault));
-    }
-
-    pub(super) fn filter(&self, keeps: impl Fn(&InjectedFault) -> bool) -> Faults {
-        Faults(self.0.iter().filter(|fault| keeps(fault)).cloned().collect())
-    }
-
-    /// The faults that `other` doesn't have.
-    pub fn without(&self, other: &Faults) -> Faults {
-        self.filter(|fault| !other.contains(fault))
+/// Adds the step's action to the cause, if it has given the lost `leader` a new `problem`. Nothing is worse than a crash.
+pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, problem: Problem) {
+    let cause = &mut failover.cause;
+    if problem.id() != cause.problem.id() && cause.problem != Problem::Crashed {
+        cause.problem = problem;
+        cause.faults.merge(&failure(now, leader, problem).faults);
     }
 }

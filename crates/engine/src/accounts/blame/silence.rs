@@ -1,11 +1,10 @@
-//! Blames a timeout on the faults that used up the wait.
+//! Blames a timeout on the faults that kept the awaited messages away.
 //!
-//! Only the two processes and the links between them count. What a fault did to one of them during the wait is a [`Clue`].
+//! Only the two processes and the links between them count. What one fault did to them during the wait is a [`Clue`].
 //!
-//! 1. A clue that took less than a tenth of the timeout is ignored. On a round trip, a delay counts twice toward that.
-//! 2. A clue is decisive if it could outlast the protocol's timeout by itself, and took at least a third of it.
-//!    Only the strongest decisive clue is named: the one that took the most time, then one that still lasts, then the earliest.
-//! 3. Without a decisive clue, the clues added up, and all are named.
+//! 1. A clue that cost less than a tenth of the wait is ignored, because ordinary jitter costs as much.
+//! 2. If some clues would have caused the timeout on their own, only the costliest of those is named.
+//! 3. Otherwise, all clues are named, even if there is only one.
 
 use super::Faults;
 use crate::accounts::failover::Silence;
@@ -14,14 +13,16 @@ use crate::sim::protocol::Transport;
 use crate::sim::{Fault, Micros, ProcessId, Simulation};
 use std::cmp::Reverse;
 
+const MILLION: u64 = 1_000_000;
+/// With this much packet loss, in parts per million, ten heartbeats in a row are soon lost.
+const HEAVY_LOSS: u32 = 800_000;
+
 /// A process's wait for messages, from the time `since` until now.
 #[derive(Clone, Copy)]
 pub struct Wait<'a> {
     pub sim: &'a dyn Simulation,
     pub waiter: ProcessId,
     pub since: Micros,
-    /// How long it was willing to wait, which is at most the protocol's timeout.
-    pub timeout: Micros,
 }
 
 /// Why messages didn't arrive in time.
@@ -29,169 +30,167 @@ pub struct Wait<'a> {
 pub struct Blame {
     pub silence: Silence,
     pub faults: Faults,
-    /// The faults of all decisive clues, including those that a stronger one hides.
-    pub decisive: Faults,
-    /// How much of the wait the clues took between them.
-    pub weight: Micros,
+    /// Whether `faults` were bound to cause the timeout. Otherwise, they had help from chance or from their timing.
+    pub is_certain: bool,
+    /// Each fault that would have caused it alone, whether or not it is named.
+    pub sufficient: Faults,
 }
 
 impl Blame {
-    /// For a message that needs each of several legs. The first decisive blame stands alone.
+    /// Whether these `faults` include all that it names, or another one that suffices.
+    pub fn follows_from(&self, faults: &Faults) -> bool {
+        self.faults.without(faults).is_empty() || self.sufficient.all().iter().any(|it| faults.contains(it))
+    }
+
+    /// For a message that needs each of several legs. The first certain blame stands alone.
     pub fn either(legs: impl IntoIterator<Item = Option<Blame>>) -> Option<Blame> {
         let legs: Vec<Blame> = legs.into_iter().flatten().collect();
-        legs.iter().find(|it| !it.decisive.is_empty()).cloned().or_else(|| Blame::together(&legs))
+        legs.iter().find(|it| it.is_certain).cloned().or_else(|| Blame::together(&legs))
     }
 
-    /// For silences that were all needed. A decisive change to the whole network causes all of them by itself.
-    /// The last part stands for the others in everything but the faults.
+    /// For silences that were all needed. It names the faults of them all, unless one fault would have caused them all.
+    /// The words describe the last silence.
     pub fn together(parts: &[Blame]) -> Option<Blame> {
-        let faults =
-            Blame::network_wide(parts).unwrap_or_else(|| Faults::of(parts.iter().flat_map(|it| it.faults.all())));
-        Some(Blame { faults, ..parts.last()?.clone() })
-    }
-
-    pub fn network_wide<'a>(parts: impl IntoIterator<Item = &'a Blame>) -> Option<Faults> {
-        let mut decisive = parts.into_iter().flat_map(|it| it.decisive.all());
-        decisive.find(|it| matches!(it.action.fault, Fault::ChangeSetting(..))).map(|it| Faults::of([it]))
+        let silence = parts.last()?.silence;
+        let candidates = Faults::of(parts.iter().flat_map(|it| it.sufficient.all()));
+        let sufficient = candidates.filter(|fault| {
+            matches!(fault.action.fault, Fault::ChangeSetting(..))
+                || parts.iter().all(|it| it.sufficient.contains(fault))
+        });
+        let mut faults = Faults::of(parts.iter().flat_map(|it| it.faults.all()));
+        if let Some(common) = sufficient.all().iter().max_by_key(|it| faults.contains(it)) {
+            faults = Faults::of([common]);
+        }
+        Some(Blame { silence, faults, is_certain: parts.iter().all(|it| it.is_certain), sufficient })
     }
 }
 
 struct Clue<'a> {
-    silence: Silence,
     fault: &'a Culprit,
-    /// When it was in effect.
-    from: Micros,
-    until: Micros,
-    /// The longest silence that it can cause by itself.
-    power: Micros,
+    silence: Silence,
+    /// How much of the wait it took.
+    cost: Micros,
+    /// Whether it would have caused the timeout without any other fault.
+    suffices: bool,
+    is_repaired: bool,
 }
 
 impl<'a> Wait<'a> {
     /// The wait that ended in `detection`. Unless a timer says otherwise, it lasted as long as the protocol's timeout.
     pub fn before(sim: &'a dyn Simulation, detection: Detection) -> Wait<'a> {
-        let fast_by = sim.kernel().drift(sim.topology().slot(detection.process)).max(0) as u64;
-        let usual = sim.failover_rules().timeout * 1_000_000 / (1_000_000 + fast_by);
-        let waited = detection.means.timeout().unwrap_or(usual);
-        Wait {
-            sim,
-            waiter: detection.process,
-            since: detection.mark.at.saturating_sub(waited),
-            timeout: waited.min(usual),
-        }
+        // A service's client steps down on a deadline of its own. A quorum's leader does so in a periodic check.
+        let deadline = detection.timer_set.filter(|_| sim.has_service()).map(|it| detection.mark.at - it.at);
+        let waited = detection.means.timeout().or(deadline).unwrap_or(sim.failover_rules().timeout);
+        Wait { sim, waiter: detection.process, since: detection.mark.at.saturating_sub(waited) }
     }
 
     /// What kept the heartbeats of `sender` away. Connections and renewals need both directions.
     pub fn for_heartbeats(self, sender: ProcessId) -> Option<Blame> {
-        self.weigh(sender, false)
+        let is_two_way = self.sim.uses_connections() || self.sim.has_service();
+        self.choose(self.clues(sender, is_two_way))
     }
 
-    /// What kept `peer` from answering.
+    /// What kept `peer` from answering. A reply doesn't wait for its sender's clock.
     pub fn for_replies(self, peer: ProcessId) -> Option<Blame> {
-        self.weigh(peer, true)
+        let mut clues = self.clues(peer, true);
+        clues.retain(|clue| clue.silence != Silence::Clock(peer));
+        for clue in &mut clues {
+            clue.suffices = match clue.silence {
+                // The waiter sets the pace of its requests, so its haste suffices only if it leaves no time for a round trip.
+                Silence::Clock(_) | Silence::Late => self.length() < 2 * self.sim.kernel().usual_latency,
+                // The delays in the two directions add up.
+                Silence::Delayed => clue.suffices || clue.cost >= self.length(),
+                _ => clue.suffices,
+            };
+        }
+        self.choose(clues)
     }
 
-    fn weigh(self, peer: ProcessId, is_reply: bool) -> Option<Blame> {
-        let links = [(peer, peer), (self.waiter, self.waiter), (peer, self.waiter), (self.waiter, peer)];
-        let is_round_trip = is_reply || self.sim.uses_connections() || self.sim.has_service();
-        let links = if is_round_trip { &links[..] } else { &links[..3] };
-        let mut clues = self.losses(links);
-        for &(from, to) in links {
-            clues.extend(self.sim.journal().hindrances(from, to).iter().map(|it| self.clue(from, it)));
-        }
-        // A reply doesn't wait for its sender's clock.
-        clues.retain(|clue| !is_reply || clue.silence != Silence::Clock(peer));
-        let legs = |clue: &Clue| if is_round_trip && clue.silence == Silence::Delayed { 2 } else { 1 };
-        clues.retain(|clue| legs(clue) * self.time_taken(clue) >= (self.timeout / 10).max(1));
-        let retimed = self
-            .sim
-            .journal()
-            .hindrances(self.waiter, self.waiter)
-            .iter()
-            .rfind(|it| matches!(it.harm, Harm::Retimed(_)));
-        let original_timeout = self.sim.failover_rules().timeout + retimed.map_or(0, |it| it.delay);
-        let is_decisive = |clue: &Clue| clue.power >= original_timeout && self.time_taken(clue) >= self.timeout / 3;
-        let strength = |it: &&Clue| (is_decisive(it), self.time_taken(it), it.until > self.sim.now(), Reverse(it.from));
-        let strongest = clues.iter().max_by_key(strength)?;
-        let named = if is_decisive(strongest) { std::slice::from_ref(strongest) } else { &clues };
-        let faults = Faults::of(named.iter().flat_map(|clue| clue.fault));
-        let decisive = Faults::of(clues.iter().filter(|clue| is_decisive(clue)).flat_map(|clue| clue.fault));
+    fn length(self) -> Micros {
+        self.sim.now() - self.since
+    }
+
+    fn choose(self, mut clues: Vec<Clue>) -> Option<Blame> {
+        let length = self.length().min(self.sim.failover_rules().timeout);
+        clues.retain(|clue| clue.cost > length / 10);
+        // Of equally costly clues, one that still lasts is the better explanation, and then the earliest.
+        let best = clues.iter().max_by_key(|clue| {
+            (clue.suffices, clue.cost.min(length), !clue.is_repaired, Reverse(clue.fault.as_ref().map(|it| it.mark)))
+        })?;
+        let is_named = |clue: &&Clue| !best.suffices || clue.fault == best.fault;
         Some(Blame {
-            silence: strongest.silence,
-            faults,
-            decisive,
-            weight: clues.iter().map(|it| self.time_taken(it)).sum(),
+            silence: best.silence,
+            faults: Faults::of(clues.iter().filter(is_named).flat_map(|clue| clue.fault)),
+            is_certain: best.suffices,
+            sufficient: Faults::of(clues.iter().filter(|clue| clue.suffices).flat_map(|clue| clue.fault)),
         })
     }
 
-    fn time_taken(self, clue: &Clue) -> Micros {
-        let overlap = clue.until.min(self.sim.now()).saturating_sub(clue.from.max(self.since));
-        overlap.min(clue.power).min(self.timeout)
-    }
-
-    /// Judges a hindrance of `process`, or of its link to the other one.
-    fn clue(self, process: ProcessId, hindrance: &'a Hindrance) -> Clue<'a> {
-        let Hindrance { harm, ref fault, began, until, delay, .. } = *hindrance;
-        // Clocks, disks and timer settings stop no message, so they stay below the timeout and are never decisive.
-        let almost = self.timeout * 9 / 10;
-        // A crash closes a connection at once.
-        let has_crashed = self.sim.node(process).is_down() || self.sim.node(process).started_at() == until;
-        if harm == Harm::Stopped && has_crashed && self.sim.uses_connections() && until > self.since {
-            return Clue {
-                silence: Silence::Stopped(process),
-                fault,
-                from: began.at.min(self.since),
-                until,
-                power: Micros::MAX,
-            };
-        }
-        let (silence, power) = match harm {
-            Harm::Stopped => (Silence::Stopped(process), until - began.at),
-            Harm::Cut | Harm::Backoff => (Silence::Cut, until - began.at),
-            Harm::Resent => (Silence::Retransmitted, delay),
-            Harm::Delayed => (Silence::Delayed, delay),
-            Harm::SlowDisk if process != self.waiter => (Silence::Disk(process), delay.min(almost)),
-            Harm::Retimed(_) => (Silence::Late, delay.min(self.timeout / 2)),
-            // A fast clock ends the wait early, and a slow one sends the message late. Other messages still arrive.
-            Harm::Drift(ppm) if (ppm > 0) == (process == self.waiter) => {
-                // The gap between two heartbeats is taken to be half a timeout.
-                let stretch = self.timeout * u64::from(ppm.unsigned_abs()) / (1_000_000 + ppm.min(0)) as u64;
-                (Silence::Clock(process), (stretch / 2).min(almost))
-            }
-            Harm::Drift(_) | Harm::SlowDisk => (Silence::Late, 0),
-        };
-        Clue { silence, fault, from: began.at, until, power }
-    }
-
-    /// One clue for each fault that lost messages which were due during the wait. Up to three losses count as a quarter
-    /// of the timeout each, and a fault that lost far fewer than another counts for almost nothing.
-    fn losses(self, links: &[(ProcessId, ProcessId)]) -> Vec<Clue<'a>> {
+    /// One clue for each kind of harm that a fault has done, to either process or on the way from `peer`.
+    fn clues(self, peer: ProcessId, is_two_way: bool) -> Vec<Clue<'a>> {
+        let links = [(peer, peer), (self.waiter, self.waiter), (peer, self.waiter), (self.waiter, peer)];
+        let links = if is_two_way { &links[..] } else { &links[..3] };
+        let journal = self.sim.journal();
         let is_missed = |it: &&Loss| {
             it.flight.arrives_at >= self.since && links.contains(&(it.flight.message.from, it.flight.message.to))
         };
-        let lost: Vec<&Loss> = self.sim.journal().losses().filter(is_missed).collect();
-        let count = |fault| lost.iter().filter(|it| &it.fault == fault).count() as u64;
-        let most = lost.iter().map(|it| count(&it.fault)).max().unwrap_or(1);
-        let clue = |&Loss { flight, fault }: &&'a Loss| {
-            // A connection closes at its first gap.
-            let closes = flight.transport == Transport::Connection && self.sim.uses_connections();
-            let (from, to) = (flight.message.from, flight.message.to);
-            let is_total = self.sim.network().drops_everything(from, to) || self.sim.filters_out(from, to);
-            let power = if closes || is_total {
-                Micros::MAX
-            } else {
-                self.timeout * most.min(3) / 4 * count(fault).pow(2) / most.pow(2)
-            };
-            Clue {
-                silence: Silence::Lost(lost.len()),
-                fault,
-                from: if closes { self.since } else { flight.sent_at },
-                until: Micros::MAX,
-                power,
+        let lost: Vec<&Loss> = journal.losses().filter(is_missed).collect();
+        let hindered = links.iter().flat_map(|&(from, to)| {
+            journal.hindrances(from, to).iter().filter_map(move |it| self.judge_hindrance(from, it))
+        });
+        let mut clues: Vec<Clue> = Vec::new();
+        for clue in lost.iter().map(|it| self.judge_loss(it, lost.len())).chain(hindered) {
+            match clues.iter_mut().find(|it| (it.fault, it.silence) == (clue.fault, clue.silence)) {
+                Some(known) => {
+                    known.cost += clue.cost;
+                    known.suffices |= clue.suffices;
+                }
+                None => clues.push(clue),
             }
-        };
-        let mut clues: Vec<Clue> = lost.iter().map(clue).collect();
-        clues.sort_by_key(|clue| clue.fault.as_ref().map(|it| it.mark));
-        clues.dedup_by_key(|clue| clue.fault);
+        }
         clues
+    }
+
+    /// A lost message costs the time until the next heartbeat, but on a connection it also closes that connection.
+    fn judge_loss(self, Loss { flight, fault, rate }: &'a Loss, count: usize) -> Clue<'a> {
+        let closes = flight.transport == Transport::Connection && self.sim.uses_connections();
+        let length = self.length();
+        let cost = if closes { length } else { self.sim.failover_rules().heartbeat.min(length / count as u64) };
+        Clue { fault, silence: Silence::Lost(count), cost, suffices: closes || *rate >= HEAVY_LOSS, is_repaired: false }
+    }
+
+    /// Judges a hindrance of `process`, or of its link to the other one. `None` if it can't have contributed.
+    fn judge_hindrance(self, process: ProcessId, hindrance: &'a Hindrance) -> Option<Clue<'a>> {
+        let Hindrance { harm, ref fault, began, until, delay, .. } = *hindrance;
+        let sim = self.sim;
+        let rules = sim.failover_rules();
+        let overlap = until.min(sim.now()).checked_sub(began.at.max(self.since))?;
+        // Without the other faults, the timeout would have had its original length.
+        let timeout = rules.timeout + self.shortening();
+        let has_crashed = sim.node(process).is_down() || sim.node(process).started_at() == until;
+        let (silence, cost, suffices) = match harm {
+            // A crash closes a connection at once.
+            Harm::Stopped if has_crashed && sim.uses_connections() => (Silence::Stopped(process), self.length(), true),
+            Harm::Stopped => (Silence::Stopped(process), overlap, until - began.at >= timeout),
+            Harm::Cut | Harm::Backoff => (Silence::Cut, overlap, until - began.at >= timeout),
+            Harm::Resent => (Silence::Retransmitted, overlap.min(delay), delay >= timeout),
+            Harm::Delayed => (Silence::Delayed, overlap.min(delay), delay >= timeout),
+            Harm::SlowDisk if process != self.waiter => (Silence::Disk(process), overlap.min(delay), delay >= timeout),
+            Harm::Retimed(_) => (Silence::Late, overlap.min(delay), rules.heartbeat >= rules.timeout),
+            // A fast waiter or a slow sender stretches the gap between two heartbeats, as the waiter measures it.
+            Harm::Drift(ppm) if (ppm > 0) == (process == self.waiter) => {
+                let rate = MILLION.saturating_add_signed(ppm.into()).max(1);
+                let gap = rules.heartbeat * rate.max(MILLION) / rate.min(MILLION);
+                (Silence::Clock(process), overlap.min(gap - rules.heartbeat), gap >= timeout)
+            }
+            Harm::Drift(_) | Harm::SlowDisk => return None,
+        };
+        Some(Clue { fault, silence, cost, suffices, is_repaired: until <= sim.now() })
+    }
+
+    /// By how much an action has last changed one of the waiter's timers.
+    fn shortening(self) -> Micros {
+        let own = self.sim.journal().hindrances(self.waiter, self.waiter);
+        own.iter().rfind(|it| matches!(it.harm, Harm::Retimed(_))).map_or(0, |it| it.delay)
     }
 }

@@ -35,7 +35,7 @@ pub enum Problem {
     Handover,
     /// The voters have changed.
     Reconfigured,
-    /// An operator made this node start an election.
+    /// An operator made this node's timer run out.
     Forced(ProcessId),
     /// This node has started, and claims the leadership.
     Joined(ProcessId),
@@ -51,7 +51,7 @@ pub enum Problem {
     NotPreferred,
     /// It stepped down, and the trail ends there.
     SteppedDown(StepDownCause),
-    /// It lost its place, and nothing shows why.
+    /// It lost its place without any one process having given up on it.
     Displaced,
 }
 
@@ -77,7 +77,7 @@ pub enum Silence {
 }
 
 impl Problem {
-    /// Its ID in the JSON summary and in the catalogs.
+    /// Its ID in the catalogs, and the cause's `reason` in the JSON summary.
     pub fn id(self) -> &'static str {
         match self {
             Problem::Startup => "startup",

@@ -110,9 +110,9 @@ impl Obstacle {
     fn faults(self, sim: &dyn Simulation) -> Option<Faults> {
         let voters = sim.members().voters;
         Some(match self {
-            Obstacle::NoQuorum { reached, .. } => needed(sim, &Faults::default(), &|only| {
-                voters.nodes().all(|node| (only.connected_nodes(node) & voters).len() <= reached)
-            }),
+            Obstacle::NoQuorum { reached, .. } => {
+                needed(sim, &|only| voters.nodes().all(|node| (only.connected_nodes(node) & voters).len() <= reached))
+            }
             Obstacle::UnreachableFavorite(node) => separating(sim, node.into(), voters),
             Obstacle::UnconfirmedFavorite { undecided, .. } => separating(sim, undecided, voters),
             Obstacle::AbsentWinner { winner, waiting } => separating(sim, waiting, winner.into()),

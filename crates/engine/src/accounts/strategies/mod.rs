@@ -1,51 +1,40 @@
 //! Takes each failover from its cause to its end. A [`Strategy`] makes the decisions that depend on how leaders are chosen.
 
 mod campaigns;
+mod phase_recorder;
 mod quorum;
 mod ranking;
 mod service;
-mod waits;
 
 pub(super) use campaigns::can_still_win;
 pub(super) use {quorum::Quorum, ranking::Ranking, service::Service};
 
-use super::Findings;
 use super::algorithms::Rules;
-use super::blame::{Faults, Wait, repairs_since, stopping};
+use super::blame::{self, Faults, repairs_since};
 use super::failover::{Cause, Choice, Failover, Obstacle, Problem, Win};
-use crate::sim::facts::{Step, StepDownCause};
-use crate::sim::journal::{Detection, Mark, Means, Reader};
-use crate::sim::{Fault, Note, ProcessId, Simulation};
+use super::{Findings, Moment};
+use crate::sim::facts::StepDownCause;
+use crate::sim::journal::{Detection, Mark, Means, Reaction, Reader};
+use crate::sim::{ProcessId, Simulation};
+use phase_recorder::PhaseRecorder;
 use std::any::Any;
 use std::fmt::Debug;
 use std::sync::Arc;
-use waits::Waits;
-
-/// The step that the run has just taken.
-#[derive(Clone, Copy)]
-pub struct Moment<'a> {
-    sim: &'a dyn Simulation,
-    step: &'a Step,
-    rules: &'a Rules,
-    /// What a process has just noticed. A leader that resigns has noticed nothing.
-    detection: Option<Detection>,
-    /// The node whose tenure has just begun.
-    winner: Option<ProcessId>,
-    /// A pending request to hand over or to change the voters.
-    order: Option<&'a Cause>,
-}
 
 pub trait Strategy: Clone + Debug + Default + Send + Sync + 'static {
     /// What separates a running `leader` from the processes that it needs, whether or not any has noticed.
     fn disconnection(sim: &dyn Simulation, leader: ProcessId) -> Option<Problem>;
-    /// The faults behind a `problem` from `disconnection`.
-    fn blame(now: Moment, leader: ProcessId, problem: Problem) -> Faults;
     /// The failover that begins now. If the loss of a leader still belongs to the `last` one, this amends that instead.
     fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover>;
     /// Adds the step's detection, obstacle and attempts. Returns the leader that carries on without an election, if any.
     fn advance(&mut self, now: Moment, failover: &mut Failover, is_new: bool) -> Option<ProcessId>;
+    /// Takes the winner of the open failover as the leader whose loss begins the next one.
+    fn adopt(&mut self, now: Moment, win: &Win);
+
     /// Whether the failover is over, now that it has this `win`.
-    fn is_over(&mut self, now: Moment, win: &Win) -> bool;
+    fn is_over(&self, _now: Moment, _win: &Win) -> bool {
+        true
+    }
 
     fn problem(sim: &dyn Simulation, leader: ProcessId) -> Option<Problem> {
         match sim.node(leader) {
@@ -58,10 +47,7 @@ pub trait Strategy: Clone + Debug + Default + Send + Sync + 'static {
 
     /// The cause of a failover whose `leader` is stopped or disconnected.
     fn failure(now: Moment, leader: ProcessId) -> Option<Cause> {
-        let sim = now.sim;
-        let problem = Self::problem(sim, leader)?;
-        let faults = if sim.node(leader).is_up() { Self::blame(now, leader, problem) } else { stopping(sim, leader) };
-        Some(Cause { problem, faults })
+        Self::problem(now.sim, leader).map(|problem| blame::failure(now, leader, problem))
     }
 }
 
@@ -69,7 +55,7 @@ pub trait Strategy: Clone + Debug + Default + Send + Sync + 'static {
 struct FailoverReader<S> {
     strategy: S,
     findings: Findings,
-    waits: Waits,
+    phases: PhaseRecorder,
     order: Option<Cause>,
     /// Why a node that doesn't lead yet was chosen.
     chosen: Option<(ProcessId, Choice)>,
@@ -81,7 +67,7 @@ pub fn reader<S: Strategy>(rules: Rules) -> Box<dyn Reader> {
     Box::new(FailoverReader {
         strategy: S::default(),
         findings,
-        waits: Waits::default(),
+        phases: PhaseRecorder::default(),
         order: None,
         chosen: None,
         tenure_count: 0,
@@ -95,7 +81,7 @@ impl<S: Strategy> Reader for FailoverReader<S> {
         }
         let step = &sim.kernel().facts.step;
         let rules = self.findings.rules;
-        let order = pending_order(sim, step, self.order.take());
+        let order = blame::orders::pending(sim, step, self.order.take());
         let is_news =
             |it: &Detection| it.mark == Mark::now(sim) && it.means != Means::SteppedDown(StepDownCause::Ordered);
         let detection = sim.journal().latest_detection().filter(is_news);
@@ -131,15 +117,18 @@ impl<S: Strategy> Reader for FailoverReader<S> {
 
 impl<S: Strategy> FailoverReader<S> {
     fn update(&mut self, now: Moment, latest: &mut Arc<Failover>) {
-        if latest.ended.is_none() && latest.win.as_ref().is_some_and(|win| self.strategy.is_over(now, win)) {
-            Arc::make_mut(latest).ended = Some(Mark::now(now.sim));
+        if let Some(win) = latest.win.as_ref().filter(|_| latest.ended.is_none()) {
+            self.strategy.adopt(now, win);
+            if self.strategy.is_over(now, win) {
+                Arc::make_mut(latest).ended = Some(Mark::now(now.sim));
+            }
         }
         let last_end = latest.ended;
         if let Some(ended) = last_end
             && let Some(mut next) = self.strategy.begin(now, latest)
         {
             next.start_clock(ended);
-            self.waits = Waits::default();
+            self.phases = PhaseRecorder::default();
             self.findings.failovers.push(std::mem::replace(latest, Arc::new(next)));
         }
         if latest.win.is_none() {
@@ -149,18 +138,15 @@ impl<S: Strategy> FailoverReader<S> {
 
     fn advance(&mut self, now: Moment, failover: &mut Failover, is_new: bool) {
         let Moment { sim, step, rules, .. } = now;
-        // A second fault can strike the leader before the first one is noticed.
         if let Some(leader) = failover.previous.filter(|_| step.is_action() && failover.detection.is_none())
             && (sim.node(leader).is_leader() || !sim.node(leader).is_up())
-            && let Some(worse) = S::failure(now, leader)
-            && ![worse.problem.id(), Problem::Crashed.id()].contains(&failover.cause.problem.id())
+            && let Some(problem) = S::problem(sim, leader)
         {
-            failover.cause.problem = worse.problem;
-            failover.cause.faults.merge(&worse.faults);
+            blame::amend(now, failover, leader, problem);
         }
         let survivor = self.strategy.advance(now, failover, is_new);
         if is_new || !now.is_routine() {
-            self.waits.update(now, failover);
+            self.phases.update(now, failover);
         }
         let Some(node) = now.winner.or(survivor) else { return };
         failover.end_stall(sim);
@@ -188,17 +174,9 @@ impl Moment<'_> {
         last.ended.is_some_and(|ended| ended.at >= since.max(self.sim.facts().last_fault_at()))
     }
 
-    /// If the timeout that has just detected a failure was a third over before that failure, also blames what began it.
-    fn blame_head_start(self, failover: &mut Failover) {
-        let timed_out = self.detection.filter(|&it| failover.detection == Some(it) && it.means.timeout().is_some());
-        let Some((detection, leader)) = timed_out.zip(failover.previous) else { return };
-        let wait = Wait::before(self.sim, detection);
-        if wait.since + wait.timeout / 3 < failover.since.at
-            && (self.sim.has_service() || self.sim.facts().takes_part(detection.process))
-            && let Some(blame) = (self.rules.silence)(wait, leader)
-        {
-            failover.cause.faults.merge(&blame.decisive.filter(|it| it.mark < failover.since));
-        }
+    /// Whether the loss of the `last` failover's winner goes back to a doubt, `first`, from before that failover ended.
+    fn is_same_race(self, last: &Failover, first: Option<&Reaction>) -> bool {
+        last.ended.is_some_and(|ended| ended.at == self.sim.now() || first.is_some_and(|it| it.mark <= ended))
     }
 
     /// What keeps every node from taking over. `disconnected` gives the reason if nodes run, but none can compete.
@@ -210,19 +188,4 @@ impl Moment<'_> {
         }
         Some(if sim.nodes().any(|node| node.is_up()) { disconnected(sim) } else { Obstacle::NoneRunning })
     }
-}
-
-/// A handover or a change of the voters takes some steps to depose the leader.
-fn pending_order(sim: &dyn Simulation, step: &Step, earlier: Option<Cause>) -> Option<Cause> {
-    let is_refused = step.reason.is_some() && step.notes.is_empty() && step.sent.is_empty();
-    let action = sim.current_action().filter(|_| !is_refused);
-    let problem = match action.as_ref().map(|it| &it.action.fault) {
-        Some(Fault::Transfer { .. }) => Problem::Handover,
-        Some(Fault::Resign(_) | Fault::TimeoutNow(_)) if step.process == sim.facts().last_elected() => {
-            Problem::Handover
-        }
-        Some(Fault::ChangeMember(..) | Fault::SetVoters(..)) => Problem::Reconfigured,
-        _ => return earlier.filter(|_| !step.notes.iter().any(|note| matches!(note, Note::TransferFailed { .. }))),
-    };
-    Some(Cause { problem, faults: Faults::of(&action) })
 }

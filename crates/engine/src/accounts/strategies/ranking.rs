@@ -1,9 +1,9 @@
 //! Bully and Ring. The highest ID leads without votes, so each side of a partition has a leader that can be lost.
 
-use super::{Moment, Strategy};
-use crate::accounts::blame::{Blame, Faults, Wait, explain_doubt, needed, repairs_since, separating, tenure_start};
-use crate::accounts::failover::{Cause, Failover, Obstacle, OtherWinner, Problem, Win, higher_ids};
-use crate::sim::facts::StepDownCause;
+use super::Strategy;
+use crate::accounts::Moment;
+use crate::accounts::blame::{self, explain_doubt, separating, tenure_start};
+use crate::accounts::failover::{Failover, Obstacle, OtherWinner, Problem, Silence, Win};
 use crate::sim::journal::{Detection, Means, Reaction};
 use crate::sim::{ProcessId, Role, Simulation};
 use std::sync::Arc;
@@ -20,22 +20,6 @@ impl Strategy for Ranking {
         cut_off.map(Problem::CutOff).or_else(|| sim.facts().connected_rivals(leader).nodes().next().map(Problem::Rival))
     }
 
-    fn blame(now: Moment, leader: ProcessId, problem: Problem) -> Faults {
-        let sim = now.sim;
-        if let Problem::Rival(rival) = problem {
-            let is_end = |node| node == leader || node == rival;
-            return Faults::of(repairs_since(sim, 0, &|from, to| is_end(from) && is_end(to)).all().last());
-        }
-        let cut_off = sim.facts().cut_off_from(leader);
-        // In Bully, only a higher ID keeps a node from taking over.
-        let helps =
-            |from, to| from == leader || now.rules.is_relaying.is_some() || sim.labels().ids.is_higher(from, to);
-        needed(sim, &Faults::default(), &|only| {
-            (sim.facts().within_reach(leader.into(), &|from, to| helps(from, to) && only.passes(from, to)) & cut_off)
-                .is_empty()
-        })
-    }
-
     fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover> {
         let sim = now.sim;
         if let Some(leader) = self.newly_troubled(now) {
@@ -46,19 +30,15 @@ impl Strategy for Ranking {
         let leader =
             stepped_down.or(leaders.next_back().filter(|&it| now.winner.is_some_and(|winner| winner != it)))?;
         let first = sim.journal().first_doubt_behind(now.step.process?, tenure_start(sim, leader));
-        if self.amend(now, last, leader, first) {
+        if self.continues(now, last, leader, first) {
             return None;
         }
         let rival = sim.node(leader).known_leader().filter(|&it| it != leader && sim.node(it).is_leader());
         if let Some(problem) = rival.filter(|_| now.winner.is_none()).map(Problem::Rival) {
-            return Some(Failover::new(
-                sim,
-                Some(leader),
-                Cause { problem, faults: Self::blame(now, leader, problem) },
-                None,
-            ));
+            return Some(Failover::new(sim, Some(leader), blame::failure(now, leader, problem), None));
         }
-        let mut failover = depose(now, leader, first);
+        let (cause, detection) = blame::ranking::deposed(now, leader, first);
+        let mut failover = Failover::new(sim, Some(leader), cause, detection);
         // A rival can win before the old leader is affected. Its election is part of the failover.
         if let Some(detection) = failover.detection.filter(|_| now.winner.is_some()) {
             failover.began = detection.mark.max(last.ended?);
@@ -87,9 +67,6 @@ impl Strategy for Ranking {
                 .then(|| Detection::already_electing(it.mark, if is_campaigning { sender } else { it.process }))
         });
         failover.notice_first(sim, detection, now.winner);
-        if now.rules.is_relaying.is_some() || detection.is_some_and(|it| higher_ids(sim, it.process).len() <= 1) {
-            now.blame_head_start(failover);
-        }
         failover.update_stall(sim, now.obstacle(failover, |_| Obstacle::NoneRunning));
         let running = facts.running_leaders();
         let own = sim.node(failover.previous?).known_leader().filter(|&leader| running.contains(leader));
@@ -97,10 +74,9 @@ impl Strategy for Ranking {
         own.or(running.nodes().next()).filter(|_| is_calm)
     }
 
-    fn is_over(&mut self, now: Moment, win: &Win) -> bool {
+    fn adopt(&mut self, now: Moment, win: &Win) {
         let others = self.leaders.iter().map(|it| it.0).filter(|&it| it != win.node && now.sim.node(it).is_leader());
         self.leaders = others.chain([win.node]).map(|it| (it, Self::problem(now.sim, it))).collect();
-        true
     }
 }
 
@@ -120,27 +96,34 @@ impl Ranking {
     }
 
     /// Adds the loss of a healthy `leader` to the `last` failover if it belongs there, and returns whether it does.
-    fn amend(&mut self, now: Moment, last: &mut Arc<Failover>, leader: ProcessId, first: Option<&Reaction>) -> bool {
+    fn continues(
+        &mut self,
+        now: Moment,
+        last: &mut Arc<Failover>,
+        leader: ProcessId,
+        first: Option<&Reaction>,
+    ) -> bool {
         let sim = now.sim;
         if last.winner() != Some(leader) && sim.node(leader).known_leader() == last.winner() {
             self.leaders.retain(|it| it.0 != leader);
             return true;
         }
-        let ended = last.ended.unwrap_or_default();
-        let is_same_race = ended.at == sim.now() || first.is_some_and(|it| it.mark <= ended);
-        let other_winner =
-            now.winner.filter(|&it| it != leader && (is_same_race || sim.network().is_blocked(leader, it)));
+        let other_winner = now
+            .winner
+            .filter(|&it| it != leader && (now.is_same_race(last, first) || sim.network().is_blocked(leader, it)));
         if let Some(node) = other_winner.filter(|_| now.is_aftermath(last) && !last.is_recovery()) {
             let faults = separating(sim, node.into(), leader.into());
             Arc::make_mut(last).other_winners.push(OtherWinner { node, faults });
             self.leaders.insert(0, (node, Self::problem(sim, node)));
             return true;
         }
+        let ended = last.ended.unwrap_or_default();
         let is_straggler = now.winner.is_none() && now.step.delivery.is_some_and(|flight| flight.sent_at <= ended.at);
         // The announcement was still on its way when another node gave up on the previous leader.
         let is_late = first.is_some_and(|it| {
-            let is_hindered = explain_doubt(sim, leader, it, now.rules.silence).is_some_and(|it| !it.faults.is_empty());
-            it.old_leader != Some(leader) && it.old_leader == last.previous && !is_hindered
+            let problem = explain_doubt(now, leader, it).map(|cause| cause.problem);
+            let is_cut_off = matches!(problem, Some(Problem::Unheard(_, Silence::Cut)));
+            it.old_leader != Some(leader) && it.old_leader == last.previous && !is_cut_off
         });
         let reopens = is_straggler && last.is_reunion() || now.is_aftermath(last) && (last.is_recovery() || is_late);
         if reopens {
@@ -148,47 +131,4 @@ impl Ranking {
         }
         reopens
     }
-}
-
-/// The failover of a `leader` that runs and is connected. One node's doubt, `first`, is enough to start an election.
-fn depose(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> Failover {
-    let sim = now.sim;
-    let rivalry = now.detection.filter(|it| matches!(it.means, Means::Rival(_) | Means::LowerRival(_)));
-    let doubt = rivalry.or(first.and_then(|it| it.doubt));
-    let silence_of = |peer| Wait::before(sim, doubt?).for_replies(peer);
-    let mut cause = match doubt.map(|it| it.means) {
-        Some(Means::Rival(rival) | Means::LowerRival(rival)) => {
-            let problem = Problem::Rival(rival);
-            Cause {
-                problem,
-                faults: silence_of(rival).map_or_else(|| Ranking::blame(now, leader, problem), |it| it.faults),
-            }
-        }
-        Some(Means::SteppedDown(StepDownCause::LostQuorum { .. })) => {
-            let silences: Vec<Blame> = sim.topology().nodes().filter_map(silence_of).collect();
-            let Blame { silence, faults, .. } = Blame::together(&silences).unwrap_or_default();
-            Cause { problem: Problem::Unanswered(silence), faults }
-        }
-        _ => {
-            first.and_then(|it| explain_doubt(sim, leader, it, now.rules.silence)).unwrap_or(Problem::Displaced.into())
-        }
-    };
-    // A lower ID wins only if the leader and the nodes in between all fail to answer it.
-    if let Some((winner, since)) = now.winner.filter(|&it| it != leader).zip(doubt.map(|it| it.mark.at)) {
-        let since = sim.facts().candidacies().latest_of(winner).map_or(since, |it| it.from);
-        let wait = Wait { sim, waiter: winner, since, timeout: sim.now() - since };
-        let outranking = higher_ids(sim, winner) - higher_ids(sim, leader);
-        let silences: Vec<Blame> = outranking.nodes().filter_map(|node| wait.for_replies(node)).collect();
-        // Without a decisive fault, the leader's silence was chance or the winner's own haste, which the others share.
-        let blame = wait
-            .for_replies(leader)
-            .and_then(|own| if own.decisive.is_empty() { Some(own) } else { Blame::together(&silences) });
-        cause.faults.merge(&blame.unwrap_or_default().faults);
-    }
-    let detection = match cause.problem {
-        Problem::Returned(_) => now.detection,
-        Problem::Handover => doubt.map(|it| Detection { means: Means::Ordered, ..it }),
-        _ => doubt,
-    };
-    Failover::new(sim, Some(leader), cause, detection)
 }

@@ -1,8 +1,10 @@
 //! Leases, the ZooKeeper recipe and Kafka. A leader is lost once it can't renew its place at the service.
 
-use super::{Moment, Strategy};
-use crate::accounts::blame::{Blame, Faults, Wait, breaks_since, needed};
-use crate::accounts::failover::{Attempt, Cause, Defeat, Failover, Obstacle, Problem, Win};
+use super::Strategy;
+use crate::accounts::Moment;
+use crate::accounts::blame::breaks_since;
+use crate::accounts::blame::service::{deposed, dismissed_after_repair, reaches_majority};
+use crate::accounts::failover::{Attempt, Defeat, Failover, Obstacle, Problem, Win};
 use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{CoordinationState, Note, ProcessId, Simulation, Term};
 use std::sync::Arc;
@@ -24,11 +26,6 @@ impl Strategy for Service {
         (!sim.facts().reaches_working_server(leader)).then_some(Problem::NoService)
     }
 
-    fn blame(now: Moment, leader: ProcessId, _: Problem) -> Faults {
-        let sim = now.sim;
-        needed(sim, &Faults::default(), &|only| !reaches_majority(sim, leader, &|a, b| only.connects(a, b)))
-    }
-
     fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover> {
         let sim = now.sim;
         let leader = last.winner()?;
@@ -44,18 +41,16 @@ impl Strategy for Service {
             return None;
         }
         if last.is_recovery() && now.is_aftermath(last) {
-            let last = Arc::make_mut(last);
-            // A service that was out of action dismisses the leader only once it is back.
-            if let Some(stall) = last.stalls.last().filter(|_| is_dismissed) {
-                last.cause.faults.merge(&stall.repairs);
+            if is_dismissed {
+                dismissed_after_repair(Arc::make_mut(last));
             }
-            last.reopen(sim, None);
+            Arc::make_mut(last).reopen(sim, None);
             return None;
         }
         // A standby's attempt to take the lease begins a failover only once it has succeeded.
         let claim = sim.journal().latest_detection().filter(|it| Some(it.process) == now.winner);
         let detection = now.detection.or(claim);
-        let mut failover = Failover::new(sim, Some(leader), depose(now, leader, detection), detection);
+        let mut failover = Failover::new(sim, Some(leader), deposed(now, leader, detection), detection);
         failover.began = claim.map_or(failover.began, |it| it.mark).max(last.ended?);
         Some(failover)
     }
@@ -65,7 +60,6 @@ impl Strategy for Service {
         if failover.detection.is_none_or(is_step_down) {
             self.follow_countdown(now, failover);
             self.notice(now, failover);
-            now.blame_head_start(failover);
         }
         if let Some(leader) = failover.previous {
             failover.damage.check_replicas(sim, leader);
@@ -86,9 +80,8 @@ impl Strategy for Service {
         failover.previous.filter(|&it| is_undisputed && sim.node(it).is_leader() && Self::problem(sim, it).is_none())
     }
 
-    fn is_over(&mut self, now: Moment, win: &Win) -> bool {
+    fn adopt(&mut self, now: Moment, win: &Win) {
         self.has_won_disconnected = Self::problem(now.sim, win.node).is_some();
-        true
     }
 }
 
@@ -140,36 +133,6 @@ impl Service {
     }
 }
 
-/// Why a `leader` that runs and is connected has lost its place.
-fn depose(now: Moment, leader: ProcessId, detection: Option<Detection>) -> Cause {
-    let sim = now.sim;
-    let unexplained = |problem: Problem| now.order.cloned().unwrap_or(problem.into());
-    let Some(detection) = detection else { return unexplained(Problem::Displaced) };
-    if let Some(order) =
-        sim.journal().reactions().rfind(|it| it.mark == detection.mark).and_then(|it| it.order.as_ref())
-    {
-        return Cause { problem: Problem::Forced(leader), faults: Faults::of([order]) };
-    }
-    let wait = Wait::before(sim, detection);
-    let is_ordered = now.order.is_some_and(|it| it.faults.all().iter().any(|order| order.mark.at > wait.since));
-    let blame = match detection.means {
-        Means::Rebalance => return Problem::NotPreferred.into(),
-        Means::Ordered | Means::Vacant | Means::OwnLease => return unexplained(Problem::Displaced),
-        _ => (now.rules.silence)(wait, leader).filter(|it| !is_ordered || !it.decisive.is_empty()),
-    };
-    match (detection.means, blame) {
-        (Means::SteppedDown(cause), None) => unexplained(Problem::SteppedDown(cause)),
-        (Means::SteppedDown(_), Some(Blame { silence, faults, .. })) => {
-            Cause { problem: Problem::Unanswered(silence), faults }
-        }
-        (_, None) if now.order.is_some() => unexplained(Problem::Displaced),
-        (_, blame) => {
-            let Blame { silence, faults, .. } = blame.unwrap_or_default();
-            Cause { problem: Problem::Unheard(detection.process, silence), faults }
-        }
-    }
-}
-
 /// Records that the service has moved on to `holder`, past any node whose turn it was.
 fn pass_turn(sim: &dyn Simulation, failover: &mut Failover, holder: Option<(ProcessId, Term)>) {
     if let Some(attempt) = failover.attempts.last_mut().filter(|attempt| attempt.defeat.is_none()) {
@@ -189,13 +152,6 @@ fn pass_turn(sim: &dyn Simulation, failover: &mut Failover, holder: Option<(Proc
     if let Some((node, term)) = holder {
         failover.add_attempt(Attempt::new(node, Some(term), Mark::now(sim)));
     }
-}
-
-/// Whether `node` `connects` to a server that connects to a majority of the servers.
-fn reaches_majority(sim: &dyn Simulation, node: ProcessId, connects: &dyn Fn(ProcessId, ProcessId) -> bool) -> bool {
-    let topology = sim.topology();
-    let peers = |server| topology.servers().filter(|&peer| connects(server, peer)).count();
-    topology.servers().any(|server| connects(node, server) && 2 * peers(server) > topology.servers.into())
 }
 
 fn missing_service(sim: &dyn Simulation) -> Obstacle {

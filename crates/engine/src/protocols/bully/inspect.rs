@@ -76,6 +76,6 @@ impl Inspect for Bully {
     }
 
     fn failover_rules(settings: &BullySettings) -> FailoverRules {
-        FailoverRules::new(settings.silence_timeout, &["silence"], true)
+        FailoverRules::new(settings.silence_timeout, settings.heartbeat_interval, &["silence"], true)
     }
 }

@@ -6,7 +6,12 @@ use crate::sim::journal::{FailoverRules, Means};
 use crate::sim::{Note, Simulation};
 
 pub(super) fn rules(settings: &KafkaSettings) -> FailoverRules {
-    let base = FailoverRules::new(settings.session_timeout, &["session_timeout"], !settings.acks_all);
+    let base = FailoverRules::new(
+        settings.session_timeout,
+        settings.heartbeat_interval,
+        &["session_timeout"],
+        !settings.acks_all,
+    );
     FailoverRules { expires_on_ticks: settings.has_schedule(), expiry, ..base }
 }
 

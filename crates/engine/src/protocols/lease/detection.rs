@@ -7,7 +7,11 @@ use crate::sim::{CoordinationState, Note, Simulation};
 
 pub(super) fn rules(settings: &LeaseSettings) -> FailoverRules {
     let ids = &["lease_duration", "renew_deadline", "retry_period", "ttl", "loop_wait", "retry_timeout", "session_ttl"];
-    FailoverRules { expiry, ..FailoverRules::new(settings.timing().lease_duration, ids, !settings.is_synchronous()) }
+    let timing = settings.timing();
+    FailoverRules {
+        expiry,
+        ..FailoverRules::new(timing.lease_duration, timing.retry_period, ids, !settings.is_synchronous())
+    }
 }
 
 fn expiry(sim: &dyn Simulation, step: &Step) -> Option<Means> {

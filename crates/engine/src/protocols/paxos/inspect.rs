@@ -89,7 +89,7 @@ impl Inspect for Paxos {
     }
 
     fn failover_rules(settings: &PaxosSettings) -> FailoverRules {
-        FailoverRules::new(settings.leader_timeout, &["window", "slack", "lease"], false)
+        FailoverRules::new(settings.leader_timeout, settings.heartbeat, &["window", "slack", "lease"], false)
     }
 }
 

@@ -85,6 +85,7 @@ impl Inspect for Raft {
     fn failover_rules(settings: &Settings) -> FailoverRules {
         FailoverRules::new(
             settings.minimum_election_timeout(),
+            settings.heartbeat,
             &["election_timeout", "heartbeat_timeout", "leader_lease_timeout"],
             false,
         )

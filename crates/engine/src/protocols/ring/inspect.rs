@@ -44,6 +44,6 @@ impl Inspect for Ring {
     }
 
     fn failover_rules(settings: &RingSettings) -> FailoverRules {
-        FailoverRules::new(settings.leader_timeout.0, &["patience"], true)
+        FailoverRules::new(settings.leader_timeout.0, settings.heartbeat_interval, &["patience"], true)
     }
 }

@@ -108,7 +108,7 @@ impl Inspect for Zab {
     }
 
     fn failover_rules(settings: &ZabSettings) -> FailoverRules {
-        FailoverRules::new(settings.sync_timeout(), &["tick_time"], false)
+        FailoverRules::new(settings.sync_timeout(), settings.tick_time / 2, &["tick_time"], false)
     }
 }
 

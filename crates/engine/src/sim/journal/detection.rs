@@ -7,8 +7,11 @@ use crate::sim::{Micros, ProcessId, Simulation};
 /// How a protocol detects a lost leader.
 #[derive(Clone, Copy)]
 pub struct FailoverRules {
-    /// For how long a leader can be silent before it is suspected.
+    /// For how long a leader can be silent before it is suspected: the shortest election timeout, or the length of the
+    /// lease or session.
     pub timeout: Micros,
+    /// The interval between its heartbeats or renewals.
+    pub(crate) heartbeat: Micros,
     /// The IDs of the settings that make up that timeout, and that must keep their proportions.
     pub timeout_settings: &'static [&'static str],
     /// Whether a leader that has been replaced still acknowledges writes on its own.
@@ -22,8 +25,21 @@ pub struct FailoverRules {
 }
 
 impl FailoverRules {
-    pub(crate) fn new(timeout: Micros, timeout_settings: &'static [&'static str], commits_alone: bool) -> Self {
-        Self { timeout, timeout_settings, commits_alone, expires_on_ticks: false, expiry: |_, _| None, dismissal: None }
+    pub(crate) fn new(
+        timeout: Micros,
+        heartbeat: Micros,
+        timeout_settings: &'static [&'static str],
+        commits_alone: bool,
+    ) -> Self {
+        Self {
+            timeout,
+            heartbeat,
+            timeout_settings,
+            commits_alone,
+            expires_on_ticks: false,
+            expiry: |_, _| None,
+            dismissal: None,
+        }
     }
 }
 

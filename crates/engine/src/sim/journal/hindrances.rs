@@ -50,6 +50,8 @@ impl Hindrance {
 pub struct Loss {
     pub flight: Flight,
     pub fault: Culprit,
+    /// The share of such messages that the fault goes on losing, in parts per million. It is 0 for a single drop.
+    pub rate: u32,
 }
 
 impl Journal {

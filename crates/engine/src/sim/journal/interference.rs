@@ -1,7 +1,7 @@
 //! Attributes each lost or late message and each slow disk write to the action that changed the network or the disk.
 
 use super::{Culprit, Harm, Loss, append};
-use crate::sim::{FIRST_STORE_KIND, Flight, Kernel, Micros, NetworkConfig, ProcessId};
+use crate::sim::{FIRST_STORE_KIND, Flight, Kernel, MessageRef, Micros, NetworkConfig, ProcessId};
 
 /// A configuration that does harm only once a message or a write meets it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -24,16 +24,28 @@ impl Kernel {
         self.facts.journal.dials.get(&own.unwrap_or(Dial::Network(network_key)))?.clone()
     }
 
-    pub(in crate::sim) fn cause_of_packet_loss(&self, from: ProcessId, to: ProcessId) -> Culprit {
+    fn cause_of_packet_loss(&self, from: ProcessId, to: ProcessId) -> Culprit {
         self.turned_by(
             self.network.link(from, to).overrides.loss.map(|_| Dial::Link(from, to)),
             NetworkConfig::LOSS_KEY,
         )
     }
 
-    pub(in crate::sim) fn journal_loss(&mut self, flight: Flight, fault: Culprit) {
-        if self.history.is_enabled() && flight.message.kind < FIRST_STORE_KIND {
-            append(&mut self.facts.journal.losses, Loss { flight, fault });
+    #[inline(never)]
+    pub(in crate::sim) fn journal_random_loss(&mut self, flight: Flight) {
+        let MessageRef { from, to, .. } = flight.message;
+        let rate = self.network.link(from, to).overrides.loss.unwrap_or(self.network.config.loss);
+        self.journal_loss(Loss { flight, fault: self.cause_of_packet_loss(from, to), rate });
+    }
+
+    /// `lasts` says that the action goes on dropping such messages.
+    pub(in crate::sim) fn journal_drop(&mut self, flight: Flight, fault: Culprit, lasts: bool) {
+        self.journal_loss(Loss { flight, fault, rate: if lasts { 1_000_000 } else { 0 } });
+    }
+
+    fn journal_loss(&mut self, loss: Loss) {
+        if self.history.is_enabled() && loss.flight.message.kind < FIRST_STORE_KIND {
+            append(&mut self.facts.journal.losses, loss);
         }
     }
 

@@ -166,7 +166,7 @@ impl Kernel {
             if let Some(index) = filter {
                 self.apply_drop_filter(index, flight);
             } else if reason == LossReason::Random && self.history.is_enabled() {
-                self.journal_loss(flight, self.cause_of_packet_loss(from, to));
+                self.journal_random_loss(flight);
             }
             return [None, None];
         }
@@ -242,8 +242,9 @@ impl Kernel {
     }
 
     fn apply_drop_filter(&mut self, index: usize, flight: Flight) {
-        self.journal_loss(flight, self.drop_filters[index].action.clone());
-        if self.drop_filters[index].once {
+        let once = self.drop_filters[index].once;
+        self.journal_drop(flight, self.drop_filters[index].action.clone(), !once);
+        if once {
             self.drop_filters.remove(index);
         }
     }

@@ -5,7 +5,8 @@ use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_test_support::scenario_run::open_document;
 
 fn play(cluster: &str, script: &str, seconds: u64) -> Player {
-    let mut player = open_document(&format!("---\n{{nodes: 3, algorithm: {cluster}, script: [{script}]}}"));
+    let nodes = if cluster.contains("nodes") { "" } else { "nodes: 3, " };
+    let mut player = open_document(&format!("---\n{{{nodes}algorithm: {cluster}, script: [{script}]}}"));
     player.advance(seconds * SECOND);
     player
 }
@@ -33,6 +34,46 @@ fn a_slow_link_is_blamed_instead_of_a_harmless_fault() {
 fn faults_that_cost_a_quorum_together_are_named_together() {
     let player = play("zab, seed: 37", "{at: 3267ms, link: {from: 3, to: 1, latency: 3s}}, {at: 3865ms, crash: 2}", 10);
     assert_eq!(named(&player, 1), ["link", "crash"]);
+}
+
+#[test]
+fn a_fault_that_suffices_hides_the_ones_that_only_help() {
+    for (cluster, script, cause) in [
+        ("raft", "{at: 1s, link: {from: 1, to: 2, latency: 45ms}}, {at: 1001ms, drift: 2, rate: +500%}", "drift"),
+        ("raft", "{at: 1s, link: {from: 1, to: 2, latency: 2s}}, {at: 1120ms, crash: 1}", "crash"),
+        ("lease", "{at: 4s, drop: {from: 1, to: S1}}, {at: 4010ms, slow_disk: S1, time: 9s}", "slow_disk"),
+    ] {
+        assert_eq!(named(&play(&format!("{cluster}, first_leader: 1"), script, 10), 1), [cause], "{script}");
+    }
+}
+
+#[test]
+fn a_lower_id_needs_the_silence_of_the_nodes_in_between() {
+    let player = play("bully", "{at: 2s, crash: 2}, {at: 3s, link: {from: 3, to: 1, loss: 50%}}", 60);
+    assert_eq!(named(&player, 1), ["crash", "link"]);
+}
+
+#[test]
+fn the_repair_that_lets_a_proposer_reject_the_leader_is_named() {
+    let link = "{from: 1, to: 2, one_way: true}";
+    let player =
+        play("paxos, nodes: 5, first_leader: 1", &format!("{{at: 3s, cut: {link}}}, {{at: 4s, heal: {link}}}"), 6);
+    assert_eq!(named(&player, 1), ["cut", "mend"]);
+}
+
+#[test]
+fn a_voter_that_has_only_just_restarted_is_still_missing() {
+    let player =
+        play("raft, first_leader: 1", "{at: 1s, crash: 3}, {at: 1005ms, restart: 3}, {at: 1006ms, pause: 2}", 2);
+    assert_eq!(named(&player, 1), ["crash", "pause"]);
+}
+
+#[test]
+fn a_setting_is_blamed_on_the_action_that_changed_it() {
+    let tune = "tune: {election_timeout: [30ms, 60ms]}";
+    let player = play("raft, first_leader: 1", &format!("{{at: 1s, {tune}}}, {{at: 1001ms, {tune}}}"), 2);
+    let faults = player.sim().accounts().failovers()[1].cause.faults.all();
+    assert_eq!(faults.iter().map(|it| it.mark.at).collect::<Vec<_>>(), [SECOND]);
 }
 
 #[test]

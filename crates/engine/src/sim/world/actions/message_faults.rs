@@ -50,7 +50,7 @@ impl<P: Protocol> World<P> {
                 continue;
             }
             self.kernel.note_loss(&message);
-            self.kernel.journal_loss(flight, action.clone());
+            self.kernel.journal_drop(flight, action.clone(), matches!(selector, MessageSelector::All { .. }));
             self.lose_flight(index, message.from, LossReason::Dropped);
             self.reset_connection_after(&flight);
         }

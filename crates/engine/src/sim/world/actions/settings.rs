@@ -66,6 +66,7 @@ impl<P: Protocol> World<P> {
     fn change_process_setting(&mut self, slot: usize, key: u8, value: Value, set: fn(&mut P::Settings, u8, Value)) {
         if let (Value::Duration(old) | Value::Range(old, _), Value::Duration(new) | Value::Range(new, _)) =
             (self.settings[slot].value(key), value)
+            && old != new
         {
             let process = self.kernel.topology.process_at(slot);
             let action = self.kernel.current_action();

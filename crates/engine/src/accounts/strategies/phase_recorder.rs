@@ -1,6 +1,6 @@
 //! Records the waits that a protocol builds into a failover, and the shared elections that time out.
 
-use super::Moment;
+use crate::accounts::Moment;
 use crate::accounts::blame::{Faults, breaks_since, repairs_since, separating};
 use crate::accounts::failover::{Attempt, Defeat, Failover, Phase, PhaseKind, higher_ids, highest_id};
 use crate::sim::facts::has_purpose;
@@ -9,7 +9,7 @@ use crate::sim::network::message::Purpose;
 use crate::sim::{Micros, NodeSet, Note, ProcessId};
 
 #[derive(Clone, Debug, Default)]
-pub struct Waits {
+pub struct PhaseRecorder {
     /// For each node, the nodes that haven't answered its latest request.
     awaited: Vec<NodeSet>,
     /// The nodes that have given up on the same round of a shared election.
@@ -17,7 +17,7 @@ pub struct Waits {
     last_election_delivery: Micros,
 }
 
-impl Waits {
+impl PhaseRecorder {
     pub fn update(&mut self, now: Moment, failover: &mut Failover) {
         let Moment { sim, step, rules, .. } = now;
         if let Some(from) = backoff_since(now, failover) {
@@ -72,7 +72,7 @@ impl Waits {
         };
         let attempt = Attempt { defeat: Some((Mark::now(sim), defeat)), faults, ..Attempt::new(node, None, began) };
         // A ring's election is over once its last message is gone, long before a node times out.
-        if now.rules.is_relaying.is_some() && !failover.is_stalled(&attempt) {
+        if now.rules.relays() && !failover.is_stalled(&attempt) {
             let from = self.last_election_delivery.max(began.at);
             failover.add_wait(Phase { kind: PhaseKind::Retry, from, until: sim.now() });
         }

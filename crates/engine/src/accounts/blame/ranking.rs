@@ -1,0 +1,67 @@
+//! Why a leader was lost where the highest ID leads. One node's doubt is enough to start an election.
+
+use super::{Blame, Faults, Wait, explain_doubt, needed, repairs_since};
+use crate::accounts::Moment;
+use crate::accounts::failover::{Cause, Problem, higher_ids};
+use crate::sim::facts::StepDownCause;
+use crate::sim::journal::{Detection, Means, Reaction};
+use crate::sim::{NodeSet, ProcessId, Simulation};
+
+/// The faults that keep the messages of `leader` from these `followers`, directly and through other nodes.
+pub(super) fn cutting_off(now: Moment, leader: ProcessId, followers: NodeSet) -> Faults {
+    let sim = now.sim;
+    // Bully relays nothing, but a higher ID that hears the leader keeps a node from taking over.
+    let helps = |from, to| from == leader || now.rules.relays() || sim.labels().ids.is_higher(from, to);
+    needed(sim, &|only| {
+        let reached = sim.facts().within_reach(leader.into(), &|from, to| helps(from, to) && only.passes(from, to));
+        (reached & followers).is_empty()
+    })
+}
+
+/// The repair that brought two leaders into contact.
+pub(super) fn reuniting(sim: &dyn Simulation, leader: ProcessId, rival: ProcessId) -> Faults {
+    let is_end = |node| node == leader || node == rival;
+    Faults::of(repairs_since(sim, 0, &|from, to| is_end(from) && is_end(to)).all().last())
+}
+
+/// Why a `leader` that runs and is connected was lost, and who noticed. The loss goes back to the reaction `first`.
+///
+/// A ring's leader steps down as soon as an election reaches it. A Bully coordinator answers the challenge and stays, so
+/// it is lost only when another node wins.
+pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cause, Option<Detection>) {
+    let sim = now.sim;
+    let rivalry = now.detection.filter(|it| matches!(it.means, Means::Rival(_) | Means::LowerRival(_)));
+    let Some(doubt) = rivalry.or(first.and_then(|it| it.doubt)) else { return (Problem::Displaced.into(), None) };
+    let wait = Wait::before(sim, doubt);
+    let mut cause = match doubt.means {
+        Means::Rival(rival) | Means::LowerRival(rival) => {
+            let faults = wait.for_replies(rival).map_or_else(|| reuniting(sim, leader, rival), |it| it.faults);
+            Cause { problem: Problem::Rival(rival), faults }
+        }
+        Means::SteppedDown(StepDownCause::LostQuorum { .. }) => {
+            let Blame { silence, faults, .. } = unanswered(wait, sim.nodes_where(|node| node.id() != leader));
+            Cause { problem: Problem::Unanswered(silence), faults }
+        }
+        _ => first.and_then(|it| explain_doubt(now, leader, it)).unwrap_or(Problem::Displaced.into()),
+    };
+    // A lower ID wins only if the leader and every node in between fail to answer it.
+    if let Some(candidacy) = now.winner.and_then(|winner| sim.facts().candidacies().latest_of(winner)) {
+        let wait = Wait { sim, waiter: candidacy.node, since: candidacy.from };
+        let outranking = higher_ids(sim, candidacy.node) - higher_ids(sim, leader);
+        let is_explained = |peer| wait.for_replies(peer).is_some_and(|it| it.follows_from(&cause.faults));
+        let unexplained = outranking.nodes().filter(|&peer| !is_explained(peer)).collect();
+        cause.faults.merge(&unanswered(wait, unexplained).faults);
+    }
+    let detection = match cause.problem {
+        Problem::Returned(_) => now.detection,
+        Problem::Handover => Some(Detection { means: Means::Ordered, ..doubt }),
+        _ => Some(doubt),
+    };
+    (cause, detection)
+}
+
+/// What kept all of the `peers` from answering.
+fn unanswered(wait: Wait, peers: NodeSet) -> Blame {
+    let silences: Vec<Blame> = peers.nodes().filter_map(|peer| wait.for_replies(peer)).collect();
+    Blame::together(&silences).unwrap_or_default()
+}

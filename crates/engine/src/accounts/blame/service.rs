@@ -1,0 +1,54 @@
+//! Why a leader has lost its place at a service. Each algorithm's `explain_timeout` says which links it relies on.
+
+use super::{Blame, Faults, Wait};
+use crate::accounts::Moment;
+use crate::accounts::failover::{Cause, Failover, Problem};
+use crate::sim::journal::{Detection, Means};
+use crate::sim::{ProcessId, Simulation};
+
+/// Whether `node` `connects` to a server that connects to a majority of the servers.
+pub fn reaches_majority(
+    sim: &dyn Simulation,
+    node: ProcessId,
+    connects: &dyn Fn(ProcessId, ProcessId) -> bool,
+) -> bool {
+    let topology = sim.topology();
+    let peers = |server| topology.servers().filter(|&peer| connects(server, peer)).count();
+    topology.servers().any(|server| connects(node, server) && 2 * peers(server) > topology.servers.into())
+}
+
+/// Adds the repair of the service to the cause of a `failover` that the old leader had seemed to survive. A service that
+/// was out of action dismisses that leader only once it is back.
+pub fn dismissed_after_repair(failover: &mut Failover) {
+    if let Some(stall) = failover.stalls.last() {
+        failover.cause.faults.merge(&stall.repairs);
+    }
+}
+
+/// For a `leader` that runs and is connected. The first `detection` is its own step-down, or its expiry elsewhere.
+pub fn deposed(now: Moment, leader: ProcessId, detection: Option<Detection>) -> Cause {
+    let sim = now.sim;
+    let ordered_or = |problem: Problem| now.order.cloned().unwrap_or(problem.into());
+    let Some(detection) = detection else { return ordered_or(Problem::Displaced) };
+    let reaction = sim.journal().reactions().rfind(|it| it.mark == detection.mark);
+    if let Some(order) = reaction.and_then(|it| it.order.as_ref()) {
+        return Cause { problem: Problem::Forced(leader), faults: Faults::of([order]) };
+    }
+    let wait = Wait::before(sim, detection);
+    // An order during the wait is the better explanation, unless a timer ran out that was bound to.
+    let is_ordered = now.order.is_some_and(|it| it.faults.all().iter().any(|order| order.mark.at > wait.since));
+    let blame = (now.rules.explain_timeout)(wait, leader)
+        .filter(|it| !is_ordered || it.is_certain && detection.timer_set.is_some());
+    match (detection.means, blame) {
+        (Means::Rebalance, _) => Problem::NotPreferred.into(),
+        (Means::Ordered | Means::Vacant | Means::OwnLease, _) => ordered_or(Problem::Displaced),
+        (Means::SteppedDown(cause), None) => ordered_or(Problem::SteppedDown(cause)),
+        (Means::SteppedDown(_), Some(Blame { silence, faults, .. })) => {
+            Cause { problem: Problem::Unanswered(silence), faults }
+        }
+        (_, None) => ordered_or(Problem::Unheard(detection.process, Default::default())),
+        (_, Some(Blame { silence, faults, .. })) => {
+            Cause { problem: Problem::Unheard(detection.process, silence), faults }
+        }
+    }
+}
