@@ -57,7 +57,7 @@ impl dyn Simulation {
     pub fn accounts(&self) -> Accounts<'_> {
         match self.kernel().facts.reader.as_ref().and_then(|reader| reader.findings().downcast_ref()) {
             Some(Findings { rules, failovers }) => Accounts { sim: self, rules, failovers },
-            None => Accounts { sim: self, rules: &Rules::NONE, failovers: &[] },
+            None => Accounts { sim: self, rules: &Rules::DEFAULT, failovers: &[] },
         }
     }
 }

@@ -14,7 +14,7 @@ impl Explained for crate::protocols::bully::Bully {
             wait,
             choice,
             obstacle: |sim, failover| lack_of_quorum(sim).or_else(|| absent_winner(sim, failover)),
-            ..Rules::NONE
+            ..Rules::DEFAULT
         })
     }
 }

@@ -9,7 +9,7 @@ use crate::sim::{CoordinationState, NodeSet, Note, ProcessId, Simulation};
 
 impl Explained for crate::protocols::kafka::Process {
     fn accounts() -> Box<dyn Reader> {
-        reader::<Service>(Rules { chooses, obstacle, ..Rules::NONE })
+        reader::<Service>(Rules { chooses, obstacle, ..Rules::DEFAULT })
     }
 }
 

@@ -10,7 +10,7 @@ use crate::sim::{Micros, NodeSet, ProcessId, Promotion, Simulation, Value};
 
 impl Explained for crate::protocols::lease::Process {
     fn accounts() -> Box<dyn Reader> {
-        reader::<Service>(Rules { explain_timeout, wait, choice, obstacle, ..Rules::NONE })
+        reader::<Service>(Rules { explain_timeout, wait, choice, obstacle, ..Rules::DEFAULT })
     }
 }
 
@@ -18,7 +18,7 @@ impl Explained for crate::protocols::lease::Process {
 fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let service = ProcessId::Server(1);
     let renewals = Wait { waiter: service, ..wait }.for_heartbeats(leader).filter(|_| wait.waiter != leader);
-    Blame::either([renewals, wait.for_replies(service).filter(|_| wait.waiter != service)])
+    Blame::along([renewals, wait.for_replies(service).filter(|_| wait.waiter != service)])
 }
 
 fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, silent: NodeSet) -> Option<Waited> {

@@ -19,7 +19,7 @@ use crate::sim::{Micros, Node, NodeSet, ProcessId, Simulation, Value, field_by_i
 /// A protocol whose runs have accounts. The default suits nodes that time out and collect votes.
 pub trait Explained: Protocol {
     fn accounts() -> Box<dyn Reader> {
-        reader::<Quorum>(Rules { counts_votes: true, ..Rules::NONE })
+        reader::<Quorum>(Rules { counts_votes: true, ..Rules::DEFAULT })
     }
 }
 
@@ -50,7 +50,7 @@ pub struct Rules {
 }
 
 impl Rules {
-    pub const NONE: Rules = Rules {
+    pub const DEFAULT: Rules = Rules {
         counts_votes: false,
         is_relaying: None,
         explain_timeout: |wait, leader| wait.for_heartbeats(leader),

@@ -18,7 +18,7 @@ impl Explained for crate::protocols::ring::Ring {
             wait,
             choice: |sim, _, node| Some(Choice::by_id(sim, node)),
             obstacle: |sim, failover| circling(sim, failover).or_else(|| bypassed(sim, failover)),
-            ..Rules::NONE
+            ..Rules::DEFAULT
         })
     }
 }

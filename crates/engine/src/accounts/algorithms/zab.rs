@@ -14,7 +14,7 @@ impl Explained for crate::protocols::zab::Zab {
             chooses,
             wait,
             obstacle: |sim, failover| hopeless_favorite(sim, failover).or_else(|| absent_winner(sim)),
-            ..Rules::NONE
+            ..Rules::DEFAULT
         })
     }
 }

@@ -10,7 +10,7 @@ use crate::sim::{CoordinationState, NodeSet, Note, ProcessId, Simulation};
 
 impl Explained for crate::protocols::zookeeper::Process {
     fn accounts() -> Box<dyn Reader> {
-        reader::<Service>(Rules { explain_timeout, wait, choice, ..Rules::NONE })
+        reader::<Service>(Rules { explain_timeout, wait, choice, ..Rules::DEFAULT })
     }
 }
 
@@ -24,7 +24,7 @@ fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let peers = wait.sim.topology().servers().filter(|&peer| peer != server);
     let ensemble: Vec<Blame> = peers.filter_map(|peer| Wait { waiter: server, ..wait }.for_heartbeats(peer)).collect();
     let has_timed_out = closed.is_none() || step.timer().is_some();
-    own.clone().filter(|_| has_timed_out).or_else(|| Blame::either([own, Blame::together(&ensemble)]))
+    own.clone().filter(|_| has_timed_out).or_else(|| Blame::along([own, Blame::together(&ensemble)]))
 }
 
 fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, _: NodeSet) -> Option<Waited> {

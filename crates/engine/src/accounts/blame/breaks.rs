@@ -64,7 +64,12 @@ pub fn needed_among(sim: &dyn Simulation, suspects: &Faults, is_broken: &dyn Fn(
 
 /// The faults that keep `process` from running.
 pub fn stopping(sim: &dyn Simulation, process: ProcessId) -> Faults {
-    breaks_since(sim, sim.now(), &|from, to| from == process && to == process)
+    stops_since(sim, sim.now(), process)
+}
+
+/// The faults that have kept `process` from running past the time `since`.
+pub fn stops_since(sim: &dyn Simulation, since: Micros, process: ProcessId) -> Faults {
+    breaks_since(sim, since, &|from, to| from == process && to == process)
 }
 
 /// The faults that keep any of the `nodes` from any of the `peers`.

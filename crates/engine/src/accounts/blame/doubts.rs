@@ -1,6 +1,7 @@
 //! Explains why a node gave up on a leader that was running and connected.
 
-use super::{Blame, Faults, Wait, breaks_since, repairs_since};
+use super::breaks::stops_since;
+use super::{Blame, Faults, Wait, repairs_since};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem};
 use crate::sim::facts::StepDownCause;
@@ -29,7 +30,7 @@ pub fn explain_doubt(now: Moment, leader: ProcessId, first: &Reaction) -> Option
         Means::SteppedDown(cause) if node == leader => (Problem::SteppedDown(cause), Faults::default()),
         Means::Ordered if first.mark.at > elected_at && !is_unreassured => (Problem::Forced(node), Faults::default()),
         Means::Started if first.mark.at > elected_at && first.order.is_some() => {
-            let crash = breaks_since(sim, first.mark.at - 1, &|from, to| from == node && to == node);
+            let crash = stops_since(sim, first.mark.at - 1, node);
             (Problem::Joined(node), crash.filter(|it| it.mark.at > elected_at))
         }
         _ if node == leader => return None,
@@ -45,8 +46,11 @@ pub fn explain_doubt(now: Moment, leader: ProcessId, first: &Reaction) -> Option
             // A candidate without a leader is also waiting for an answer.
             let unanswered =
                 || Wait { since, ..wait }.for_replies(leader).filter(|_| matches!(means, Means::Leaderless(_)));
+            // Without a clue, the timeout was too short, unless it may go back to a fault of an earlier leader.
+            let is_false_alarm =
+                means.timeout().is_some() && (first.mark.at > elected_at || sim.facts().last_fault_at() == 0);
             let Blame { silence, mut faults, .. } =
-                blame_since(since).or_else(unanswered).or(means.timeout().map(|_| Blame::default()))?;
+                blame_since(since).or_else(unanswered).or(is_false_alarm.then(Blame::default))?;
             let repairs = awaited_repairs(sim, leader, first, &faults);
             faults.merge(&repairs);
             let has_returned = repairs.all().iter().any(|it| it.mark > first.mark);

@@ -1,12 +1,15 @@
-//! Decides the [`Cause`] of a failover. The aim is a set of faults that deposes the leader by itself, and no bystanders.
+//! Decides the [`Cause`] of a failover. It aims at faults that depose the leader by themselves, and that each mattered.
 //!
 //! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
-//! 2. Otherwise, `quorum`, `ranking` or `service` finds the processes that gave up on it. Each of them either obeyed
-//!    an action (`doubts`, `orders`) or timed out. For a timeout, `silence` names what kept the messages away.
-//! 3. Until the loss is noticed, [`amend`] adds any further fault that stops or disconnects the leader in another way.
+//! 2. Otherwise, `deposed` in `quorum`, `ranking` or `service` finds the processes that gave up on it, and asks why
+//!    (`doubts`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
+//! 3. Four things can join a cause afterward: another failure of the leader ([`amend`]), a change of the voters
+//!    (`quorum::reconfiguration`), timeouts forced at the same instant (`orders::forced_at`), and the repair of a
+//!    service (`service::dismissed_after_repair`).
 //!
 //! Two processes are *connected* if both run and neither direction of their link is cut. Packet loss, dropped messages
-//! and delays never disconnect them, however severe, and so lead to step 2.
+//! and delays never disconnect them, however severe, and so lead to step 2. A leader is *disconnected* if it isn't
+//! connected to a quorum or to its service. In a ranking, it is if a follower can't hear it even through other nodes.
 
 mod breaks;
 mod doubts;
@@ -39,7 +42,8 @@ pub(super) fn failure(now: Moment, leader: ProcessId, problem: Problem) -> Cause
     Cause { problem, faults }
 }
 
-/// Adds the step's action to the cause, if it has given the lost `leader` a new `problem`. Nothing is worse than a crash.
+/// Records a new `problem` of a `leader` whose loss is still unnoticed. It replaces any problem but a crash, and its
+/// faults join the earlier ones.
 pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, problem: Problem) {
     let cause = &mut failover.cause;
     if problem.id() != cause.problem.id() && cause.problem != Problem::Crashed {

@@ -1,7 +1,7 @@
 //! Why a quorum has left a leader that runs and is connected.
 
-use super::breaks::{Only, needed_among};
-use super::{Blame, Faults, Wait, breaks_since, explain_doubt, tenure_start};
+use super::breaks::{Only, needed_among, stops_since};
+use super::{Blame, Faults, Wait, explain_doubt, tenure_start};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem, Silence};
 use crate::sim::facts::StepDownCause;
@@ -24,7 +24,8 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
         let detection = doubt.map(as_ordered).filter(|it| it.means != Means::SteppedDown(StepDownCause::Ordered));
         return (order.clone(), detection);
     }
-    let own = first.and_then(|it| explain_doubt(now, leader, it)).unwrap_or(Problem::Displaced.into());
+    let unexplained = Cause { problem: Problem::Displaced, faults: Faults::of(&sim.current_action()) };
+    let own = first.and_then(|it| explain_doubt(now, leader, it)).unwrap_or(unexplained);
     let cause = match doubt {
         Some(doubt) if has_timed_out => unanswered(now, doubt).unwrap_or(own),
         Some(doubt) if doubt.process == leader || deposes_alone(now, leader, doubt) => own,
@@ -81,16 +82,19 @@ fn unanswered(now: Moment, step_down: Detection) -> Option<Cause> {
     Some(Cause { problem: Problem::Unanswered(silence), faults })
 }
 
-/// Too many voters have left the leader or stopped hearing from it, each for its own reason. `last` is one of those reasons.
-fn deserted(now: Moment, leader: ProcessId, last: Cause) -> Cause {
+/// Too many voters have left the leader or stopped hearing from it, each for its own reason. `one` is such a reason.
+fn deserted(now: Moment, leader: ProcessId, one: Cause) -> Cause {
     // A voter's loyalty, such as a lease that it has granted, can end before its own timer does.
     let since = now.sim.now().saturating_sub(now.sim.failover_rules().timeout);
     let faults = break_quorum(now, leader, &|waiter| Wait { sim: now.sim, waiter, since }.for_heartbeats(leader));
-    if faults.is_empty() { last } else { Cause { faults, ..last } }
+    if faults.is_empty() { one } else { Cause { faults, ..one } }
 }
 
-/// The faults that are needed to leave `leader` without a quorum. A voter is lost if it is disconnected, has left, or
-/// was `silenced` for certain. If those are too few, chance had a part, and every fault that silenced a voter is named.
+/// The faults that leave `leader` without a quorum:
+///
+/// 1. one fault that silenced every missing voter, if there is one,
+/// 2. or else those that are needed, if a voter is lost once it is disconnected, has left or was `silenced` for certain,
+/// 3. or else, because chance had a part, all that silenced a voter.
 fn break_quorum(now: Moment, leader: ProcessId, silenced: &dyn Fn(ProcessId) -> Option<Blame>) -> Faults {
     let sim = now.sim;
     let left = |node| {
@@ -98,7 +102,7 @@ fn break_quorum(now: Moment, leader: ProcessId, silenced: &dyn Fn(ProcessId) -> 
             Some(doubt) => explain_doubt(now, leader, doubt)?.faults,
             None if follows(sim, node, leader) => return None,
             // A restarted voter has no leader until the next heartbeat.
-            None => breaks_since(sim, tenure_start(sim, leader), &|from, to| from == node && to == node),
+            None => stops_since(sim, tenure_start(sim, leader), node),
         };
         (!faults.is_empty()).then(|| Blame { faults, is_certain: true, ..Blame::default() })
     };

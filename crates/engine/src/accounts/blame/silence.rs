@@ -2,9 +2,9 @@
 //!
 //! Only the two processes and the links between them count. What one fault did to them during the wait is a [`Clue`].
 //!
-//! 1. A clue that cost less than a tenth of the wait is ignored, because ordinary jitter costs as much.
+//! 1. A clue is ignored if it cost at most a tenth of the wait, or of the protocol's timeout if that is shorter.
 //! 2. If some clues would have caused the timeout on their own, only the costliest of those is named.
-//! 3. Otherwise, all clues are named, even if there is only one.
+//! 3. Otherwise, all clues are named. The evidence can't tell which of them were needed.
 
 use super::Faults;
 use crate::accounts::failover::Silence;
@@ -14,7 +14,7 @@ use crate::sim::{Fault, Micros, ProcessId, Simulation};
 use std::cmp::Reverse;
 
 const MILLION: u64 = 1_000_000;
-/// With this much packet loss, in parts per million, ten heartbeats in a row are soon lost.
+/// Packet loss, in parts per million, that soon causes a timeout even where that takes ten lost heartbeats in a row.
 const HEAVY_LOSS: u32 = 800_000;
 
 /// A process's wait for messages, from the time `since` until now.
@@ -42,14 +42,14 @@ impl Blame {
         self.faults.without(faults).is_empty() || self.sufficient.all().iter().any(|it| faults.contains(it))
     }
 
-    /// For a message that needs each of several legs. The first certain blame stands alone.
-    pub fn either(legs: impl IntoIterator<Item = Option<Blame>>) -> Option<Blame> {
+    /// For news that travels along several legs, of which one is enough to stop it. The first certain blame stands alone.
+    pub fn along(legs: impl IntoIterator<Item = Option<Blame>>) -> Option<Blame> {
         let legs: Vec<Blame> = legs.into_iter().flatten().collect();
         legs.iter().find(|it| it.is_certain).cloned().or_else(|| Blame::together(&legs))
     }
 
-    /// For silences that were all needed. It names the faults of them all, unless one fault would have caused them all.
-    /// The words describe the last silence.
+    /// Names the faults of all `parts`, unless one fault would have caused them all. A setting, such as the network's
+    /// latency, applies to every link, so it counts as that fault if it suffices for any part. The last part gives the words.
     pub fn together(parts: &[Blame]) -> Option<Blame> {
         let silence = parts.last()?.silence;
         let candidates = Faults::of(parts.iter().flat_map(|it| it.sufficient.all()));
@@ -76,7 +76,8 @@ struct Clue<'a> {
 }
 
 impl<'a> Wait<'a> {
-    /// The wait that ended in `detection`. Unless a timer says otherwise, it lasted as long as the protocol's timeout.
+    /// The wait that led to `detection`. Unless a timer says otherwise, it had then lasted for the protocol's timeout.
+    /// It extends until now, because a later fault can be what keeps the process from being reassured.
     pub fn before(sim: &'a dyn Simulation, detection: Detection) -> Wait<'a> {
         // A service's client steps down on a deadline of its own. A quorum's leader does so in a periodic check.
         let deadline = detection.timer_set.filter(|_| sim.has_service()).map(|it| detection.mark.at - it.at);
@@ -86,22 +87,16 @@ impl<'a> Wait<'a> {
 
     /// What kept the heartbeats of `sender` away. Connections and renewals need both directions.
     pub fn for_heartbeats(self, sender: ProcessId) -> Option<Blame> {
-        let is_two_way = self.sim.uses_connections() || self.sim.has_service();
-        self.choose(self.clues(sender, is_two_way))
+        self.choose(self.clues(sender, false))
     }
 
     /// What kept `peer` from answering. A reply doesn't wait for its sender's clock.
     pub fn for_replies(self, peer: ProcessId) -> Option<Blame> {
         let mut clues = self.clues(peer, true);
         clues.retain(|clue| clue.silence != Silence::Clock(peer));
-        for clue in &mut clues {
-            clue.suffices = match clue.silence {
-                // The waiter sets the pace of its requests, so its haste suffices only if it leaves no time for a round trip.
-                Silence::Clock(_) | Silence::Late => self.length() < 2 * self.sim.kernel().usual_latency,
-                // The delays in the two directions add up.
-                Silence::Delayed => clue.suffices || clue.cost >= self.length(),
-                _ => clue.suffices,
-            };
+        // The waiter sets the pace of its requests, so its haste suffices only if it leaves no time for a round trip.
+        for clue in clues.iter_mut().filter(|clue| matches!(clue.silence, Silence::Clock(_) | Silence::Late)) {
+            clue.suffices = self.length() < 2 * self.sim.kernel().usual_latency;
         }
         self.choose(clues)
     }
@@ -127,7 +122,8 @@ impl<'a> Wait<'a> {
     }
 
     /// One clue for each kind of harm that a fault has done, to either process or on the way from `peer`.
-    fn clues(self, peer: ProcessId, is_two_way: bool) -> Vec<Clue<'a>> {
+    fn clues(self, peer: ProcessId, is_reply: bool) -> Vec<Clue<'a>> {
+        let is_two_way = is_reply || self.sim.uses_connections() || self.sim.has_service();
         let links = [(peer, peer), (self.waiter, self.waiter), (peer, self.waiter), (self.waiter, peer)];
         let links = if is_two_way { &links[..] } else { &links[..3] };
         let journal = self.sim.journal();
@@ -136,7 +132,7 @@ impl<'a> Wait<'a> {
         };
         let lost: Vec<&Loss> = journal.losses().filter(is_missed).collect();
         let hindered = links.iter().flat_map(|&(from, to)| {
-            journal.hindrances(from, to).iter().filter_map(move |it| self.judge_hindrance(from, it))
+            journal.hindrances(from, to).iter().filter_map(move |it| self.judge_hindrance(from, it, is_reply))
         });
         let mut clues: Vec<Clue> = Vec::new();
         for clue in lost.iter().map(|it| self.judge_loss(it, lost.len())).chain(hindered) {
@@ -160,7 +156,7 @@ impl<'a> Wait<'a> {
     }
 
     /// Judges a hindrance of `process`, or of its link to the other one. `None` if it can't have contributed.
-    fn judge_hindrance(self, process: ProcessId, hindrance: &'a Hindrance) -> Option<Clue<'a>> {
+    fn judge_hindrance(self, process: ProcessId, hindrance: &'a Hindrance, is_reply: bool) -> Option<Clue<'a>> {
         let Hindrance { harm, ref fault, began, until, delay, .. } = *hindrance;
         let sim = self.sim;
         let rules = sim.failover_rules();
@@ -174,6 +170,10 @@ impl<'a> Wait<'a> {
             Harm::Stopped => (Silence::Stopped(process), overlap, until - began.at >= timeout),
             Harm::Cut | Harm::Backoff => (Silence::Cut, overlap, until - began.at >= timeout),
             Harm::Resent => (Silence::Retransmitted, overlap.min(delay), delay >= timeout),
+            Harm::Delayed if is_reply => {
+                let round_trip = if slows_both_ways(fault) { 2 * delay } else { delay };
+                (Silence::Delayed, overlap.min(round_trip), round_trip >= timeout.min(self.intended_length()))
+            }
             Harm::Delayed => (Silence::Delayed, overlap.min(delay), delay >= timeout),
             Harm::SlowDisk if process != self.waiter => (Silence::Disk(process), overlap.min(delay), delay >= timeout),
             Harm::Retimed(_) => (Silence::Late, overlap.min(delay), rules.heartbeat >= rules.timeout),
@@ -188,9 +188,20 @@ impl<'a> Wait<'a> {
         Some(Clue { fault, silence, cost, suffices, is_repaired: until <= sim.now() })
     }
 
-    /// By how much an action has last changed one of the waiter's timers.
+    /// How long the wait would have been with a true clock and the original settings.
+    fn intended_length(self) -> Micros {
+        let fast_by = self.sim.kernel().drift(self.sim.topology().slot(self.waiter)).max(0) as u64;
+        self.length() + self.length() * fast_by / MILLION + self.shortening()
+    }
+
+    /// By how much an action has last changed one of the waiter's timers. Only a shorter timer causes a timeout.
     fn shortening(self) -> Micros {
         let own = self.sim.journal().hindrances(self.waiter, self.waiter);
         own.iter().rfind(|it| matches!(it.harm, Harm::Retimed(_))).map_or(0, |it| it.delay)
     }
+}
+
+fn slows_both_ways(fault: &Culprit) -> bool {
+    let fault = fault.as_ref().map(|it| &it.action.fault);
+    matches!(fault, Some(Fault::ConfigureLink { both: true, .. } | Fault::ChangeSetting(..)))
 }

@@ -7,7 +7,8 @@ use crate::sim::{NodeSet, ProcessId};
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Cause {
     pub problem: Problem,
-    /// The actions that brought it about. Empty if it happened by itself, as with the scenario's packet loss.
+    /// The actions that brought it about, which can include repairs. Empty if the journal shows none, as with the
+    /// scenario's own packet loss.
     pub faults: Faults,
 }
 
@@ -71,7 +72,7 @@ pub enum Silence {
     Disk(ProcessId),
     /// This process's clock was off.
     Clock(ProcessId),
-    /// Nothing held them up, so the timeout was too short.
+    /// Nothing held them up, so the timeout was too short, whether or not an action made it so.
     #[default]
     Late,
 }

@@ -1,4 +1,4 @@
-//! The evidence from which a run is explained. The simulator records each cause where it acts, and draws no conclusions.
+//! The evidence from which a run is explained. The simulator records each cause where it acts, and blames no fault for a failover.
 //!
 //! - A [`Hindrance`] or a [`Loss`] says what an action did to a process or to its messages.
 //! - A [`Reaction`] says how a node changed its role, and what prompted that.

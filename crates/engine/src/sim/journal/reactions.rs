@@ -33,8 +33,9 @@ impl Journal {
         self.detection
     }
 
-    /// The first doubt about one leader after the time `since`, in the latest spell without a leader that `node` had by the step `by`.
-    /// If the spell has only earlier doubts, the last of those.
+    /// The doubt that began the latest spell without a leader that `node` had by the step `by`. A candidate that keeps
+    /// timing out has many, and only the first says why it left its leader. Doubts from before the time `since`, or about
+    /// another leader, are skipped. If that leaves none, this is the spell's newest doubt.
     pub fn first_doubt(&self, node: ProcessId, by: Mark, since: Micros) -> Option<&Reaction> {
         let mut own = self.reactions().rev().filter(|it| it.node == node && it.mark <= by);
         let last = own.next().filter(|it| !it.is_settled || it.mark.at > since)?;
