@@ -1,13 +1,9 @@
 //! Explains a run. Nothing here can change one, so an explanation can be corrected at any time.
 //!
-//! ```text
-//! sim::journal  →  strategies  →  blame  →  failover
-//! the evidence     what happened  which faults did it  the account
-//! ```
-//!
 //! After each eventful step, one of three `strategies` (quorum, service or ranking) decides whether a leader was lost,
 //! and follows the failover to its end. It asks `blame` for the cause, whose faults come only from the
-//! [journal](crate::sim::journal). `algorithms` has what is particular to one protocol.
+//! [journal](crate::sim::journal). `failover` is the resulting account, and `algorithms` has what is particular to one
+//! protocol.
 
 mod algorithms;
 mod blame;

@@ -232,6 +232,10 @@ pub struct Inspection {
     pub leader_expiry: Option<(Micros, Micros)>,
     pub vote: Option<CastVote>,
     pub replica: Option<Replica>,
+    /// The first position of the log that the caller needs, counted from 0.
+    pub wanted_from: usize,
+    /// How many entries the protocol has therefore left out of `replica`. It shortens its other lists of entries too.
+    pub skipped_entries: usize,
     /// The latest log entries, oldest first. `log_start` is the log index of the first one.
     pub log: Vec<LogCell>,
     pub log_start: u64,

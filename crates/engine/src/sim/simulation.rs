@@ -42,7 +42,11 @@ pub trait Simulation: std::any::Any + HasKernel {
     /// when no node fits its target, the history records an [`ActionFailed`](super::EventKind::ActionFailed) event.
     fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes;
     /// A snapshot of one process for display.
-    fn inspect(&self, process: ProcessId) -> Inspection;
+    fn inspect(&self, process: ProcessId) -> Inspection {
+        self.inspect_from(process, 0)
+    }
+    /// Like `inspect`, but may leave out the log before this position, so that a long log costs no time.
+    fn inspect_from(&self, process: ProcessId, position: usize) -> Inspection;
     /// The algorithm's safety properties, each with its current verdict.
     fn invariants(&self) -> &[InvariantStatus];
     /// The replicas and their promotions, if the nodes are a replicated database.

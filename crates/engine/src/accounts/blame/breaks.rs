@@ -40,7 +40,7 @@ impl Only<'_> {
     }
 }
 
-/// Starts from every unrepaired crash, pause and cut, and leaves out each one without which `is_broken` still holds.
+/// Starts from every crash, pause and cut that is still in effect, and leaves out each one without which `is_broken` still holds.
 /// It tries the newest first, so of two faults that each suffice, the earlier remains. Empty if even all of them don't suffice.
 pub fn needed(sim: &dyn Simulation, is_broken: &dyn Fn(&Only) -> bool) -> Faults {
     needed_among(sim, &Faults::default(), is_broken)

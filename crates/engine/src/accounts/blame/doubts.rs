@@ -44,13 +44,13 @@ pub fn explain_doubt(now: Moment, leader: ProcessId, first: &Reaction) -> Option
             // A wait that began under an earlier leader counts from this one's win, but for at least one timeout.
             let since = wait.since.max(elected_at.min(sim.now().saturating_sub(sim.failover_rules().timeout)));
             // A candidate without a leader is also waiting for an answer.
-            let unanswered =
+            let missed_reply =
                 || Wait { since, ..wait }.for_replies(leader).filter(|_| matches!(means, Means::Leaderless(_)));
             // Without a clue, the timeout was too short, unless it may go back to a fault of an earlier leader.
             let is_false_alarm =
                 means.timeout().is_some() && (first.mark.at > elected_at || sim.facts().last_fault_at() == 0);
             let Blame { silence, mut faults, .. } =
-                blame_since(since).or_else(unanswered).or(is_false_alarm.then(Blame::default))?;
+                blame_since(since).or_else(missed_reply).or(is_false_alarm.then(Blame::default))?;
             let repairs = awaited_repairs(sim, leader, first, &faults);
             faults.merge(&repairs);
             let has_returned = repairs.all().iter().any(|it| it.mark > first.mark);

@@ -1,9 +1,10 @@
-//! Decides the [`Cause`] of a failover. It aims at faults that depose the leader by themselves, and that each mattered.
+//! Decides the [`Cause`] of a failover. It aims at faults that depose the leader by themselves, and that each would
+//! do so alone or change the outcome. The rules are estimates, which a test checks by replay.
 //!
 //! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
 //! 2. Otherwise, `deposed` in `quorum`, `ranking` or `service` finds the processes that gave up on it, and asks why
 //!    (`doubts`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
-//! 3. Four things can join a cause afterward: another failure of the leader ([`amend`]), a change of the voters
+//! 3. The strategies can add four things to that cause: another failure of the leader ([`amend`]), a change of the voters
 //!    (`quorum::reconfiguration`), timeouts forced at the same instant (`orders::forced_at`), and the repair of a
 //!    service (`service::dismissed_after_repair`).
 //!

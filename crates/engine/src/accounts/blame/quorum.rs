@@ -25,9 +25,9 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
         return (order.clone(), detection);
     }
     let unexplained = Cause { problem: Problem::Displaced, faults: Faults::of(&sim.current_action()) };
-    let own = first.and_then(|it| explain_doubt(now, leader, it)).unwrap_or(unexplained);
+    let own = first.and_then(|it| explain_doubt(now, leader, it)).or_else(|| now.order.cloned()).unwrap_or(unexplained);
     let cause = match doubt {
-        Some(doubt) if has_timed_out => unanswered(now, doubt).unwrap_or(own),
+        Some(doubt) if has_timed_out => lacked_replies(now, doubt).unwrap_or(own),
         Some(doubt) if doubt.process == leader || deposes_alone(now, leader, doubt) => own,
         _ => deserted(now, leader, own),
     };
@@ -39,12 +39,15 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
     (cause, challenges.chain(doubt).filter(|it| it.mark.at >= last_fault).min_by_key(|it| it.mark))
 }
 
-/// The change of the voters, if `leader` would still have a quorum of the `original` ones. It joins any other cause.
-pub fn reconfiguration(now: Moment, leader: ProcessId, original: Members) -> Faults {
+/// The change of the voters, if `leader` would still have a quorum of the `original` ones. It joins any other cause,
+/// unless the node that made the `detection` needed no help.
+pub fn reconfiguration(now: Moment, leader: ProcessId, original: Members, detection: Option<Detection>) -> Faults {
     let sim = now.sim;
     let voters = sim.members_of(leader).voters;
     let left = voters & sim.nodes_where(|node| node.id() != leader && !follows(sim, node.id(), leader));
-    let matters = voters != original.voters && original.is_majority(sim.node(leader).connected_nodes() - left);
+    let matters = voters != original.voters
+        && original.is_majority(sim.node(leader).connected_nodes() - left)
+        && !detection.is_some_and(|it| deposes_alone(now, leader, it));
     let change = now.order.filter(|it| matters && it.problem == Problem::Reconfigured);
     change.map(|it| it.faults.clone()).unwrap_or_default()
 }
@@ -71,7 +74,7 @@ fn deposes_alone(now: Moment, leader: ProcessId, doubt: Detection) -> bool {
 }
 
 /// The leader has stepped down, because too few voters answered it.
-fn unanswered(now: Moment, step_down: Detection) -> Option<Cause> {
+fn lacked_replies(now: Moment, step_down: Detection) -> Option<Cause> {
     let leader = step_down.process;
     let wait = Wait::before(now.sim, step_down);
     let peers = now.sim.topology().nodes().filter(|&node| node != leader);
@@ -92,7 +95,7 @@ fn deserted(now: Moment, leader: ProcessId, one: Cause) -> Cause {
 
 /// The faults that leave `leader` without a quorum:
 ///
-/// 1. one fault that silenced every missing voter, if there is one,
+/// 1. one fault that suffices for all of the silences, as `Blame::together` finds it,
 /// 2. or else those that are needed, if a voter is lost once it is disconnected, has left or was `silenced` for certain,
 /// 3. or else, because chance had a part, all that silenced a voter.
 fn break_quorum(now: Moment, leader: ProcessId, silenced: &dyn Fn(ProcessId) -> Option<Blame>) -> Faults {

@@ -3,14 +3,15 @@
 //! Only the two processes and the links between them count. What one fault did to them during the wait is a [`Clue`].
 //!
 //! 1. A clue is ignored if it cost at most a tenth of the wait, or of the protocol's timeout if that is shorter.
-//! 2. If some clues would have caused the timeout on their own, only the costliest of those is named.
+//! 2. If some clues would have caused the timeout on their own, only one of those is named: the costliest up to a whole
+//!    timeout, then one that still lasts, then the earliest.
 //! 3. Otherwise, all clues are named. The evidence can't tell which of them were needed.
 
 use super::Faults;
 use crate::accounts::failover::Silence;
 use crate::sim::journal::{Culprit, Detection, Harm, Hindrance, Loss};
 use crate::sim::protocol::Transport;
-use crate::sim::{Fault, Micros, ProcessId, Simulation};
+use crate::sim::{Fault, Micros, ProcessId, SettingScope, Simulation};
 use std::cmp::Reverse;
 
 const MILLION: u64 = 1_000_000;
@@ -30,7 +31,7 @@ pub struct Wait<'a> {
 pub struct Blame {
     pub silence: Silence,
     pub faults: Faults,
-    /// Whether `faults` were bound to cause the timeout. Otherwise, they had help from chance or from their timing.
+    /// Whether `faults` would cause the timeout again. Otherwise, they had help from chance or from their timing.
     pub is_certain: bool,
     /// Each fault that would have caused it alone, whether or not it is named.
     pub sufficient: Faults,
@@ -48,13 +49,13 @@ impl Blame {
         legs.iter().find(|it| it.is_certain).cloned().or_else(|| Blame::together(&legs))
     }
 
-    /// Names the faults of all `parts`, unless one fault would have caused them all. A setting, such as the network's
-    /// latency, applies to every link, so it counts as that fault if it suffices for any part. The last part gives the words.
+    /// Names the faults of all `parts`, unless one fault would have caused them all. A setting of the whole cluster,
+    /// such as its latency, counts as that fault if it suffices for any part. The last part gives the words.
     pub fn together(parts: &[Blame]) -> Option<Blame> {
         let silence = parts.last()?.silence;
         let candidates = Faults::of(parts.iter().flat_map(|it| it.sufficient.all()));
         let sufficient = candidates.filter(|fault| {
-            matches!(fault.action.fault, Fault::ChangeSetting(..))
+            matches!(fault.action.fault, Fault::ChangeSetting(SettingScope::Network | SettingScope::Protocol, ..))
                 || parts.iter().all(|it| it.sufficient.contains(fault))
         });
         let mut faults = Faults::of(parts.iter().flat_map(|it| it.faults.all()));
@@ -85,7 +86,7 @@ impl<'a> Wait<'a> {
         Wait { sim, waiter: detection.process, since: detection.mark.at.saturating_sub(waited) }
     }
 
-    /// What kept the heartbeats of `sender` away. Connections and renewals need both directions.
+    /// What kept the heartbeats of `sender` away. A connection, as in Zab or over TCP, and a service need both directions.
     pub fn for_heartbeats(self, sender: ProcessId) -> Option<Blame> {
         self.choose(self.clues(sender, false))
     }
@@ -108,7 +109,6 @@ impl<'a> Wait<'a> {
     fn choose(self, mut clues: Vec<Clue>) -> Option<Blame> {
         let length = self.length().min(self.sim.failover_rules().timeout);
         clues.retain(|clue| clue.cost > length / 10);
-        // Of equally costly clues, one that still lasts is the better explanation, and then the earliest.
         let best = clues.iter().max_by_key(|clue| {
             (clue.suffices, clue.cost.min(length), !clue.is_repaired, Reverse(clue.fault.as_ref().map(|it| it.mark)))
         })?;
@@ -163,7 +163,7 @@ impl<'a> Wait<'a> {
         let overlap = until.min(sim.now()).checked_sub(began.at.max(self.since))?;
         // Without the other faults, the timeout would have had its original length.
         let timeout = rules.timeout + self.shortening();
-        let has_crashed = sim.node(process).is_down() || sim.node(process).started_at() == until;
+        let has_crashed = matches!(action_of(fault), Some(Fault::Crash(_) | Fault::Wipe(_)));
         let (silence, cost, suffices) = match harm {
             // A crash closes a connection at once.
             Harm::Stopped if has_crashed && sim.uses_connections() => (Silence::Stopped(process), self.length(), true),
@@ -171,7 +171,11 @@ impl<'a> Wait<'a> {
             Harm::Cut | Harm::Backoff => (Silence::Cut, overlap, until - began.at >= timeout),
             Harm::Resent => (Silence::Retransmitted, overlap.min(delay), delay >= timeout),
             Harm::Delayed if is_reply => {
-                let round_trip = if slows_both_ways(fault) { 2 * delay } else { delay };
+                let is_two_way = matches!(
+                    action_of(fault),
+                    Some(Fault::ConfigureLink { both: true, .. } | Fault::ChangeSetting(..))
+                );
+                let round_trip = if is_two_way { 2 * delay } else { delay };
                 (Silence::Delayed, overlap.min(round_trip), round_trip >= timeout.min(self.intended_length()))
             }
             Harm::Delayed => (Silence::Delayed, overlap.min(delay), delay >= timeout),
@@ -194,14 +198,13 @@ impl<'a> Wait<'a> {
         self.length() + self.length() * fast_by / MILLION + self.shortening()
     }
 
-    /// By how much an action has last changed one of the waiter's timers. Only a shorter timer causes a timeout.
+    /// By how much an action has last changed one of the waiter's timers. This assumes that it shortened the timeout.
     fn shortening(self) -> Micros {
         let own = self.sim.journal().hindrances(self.waiter, self.waiter);
         own.iter().rfind(|it| matches!(it.harm, Harm::Retimed(_))).map_or(0, |it| it.delay)
     }
 }
 
-fn slows_both_ways(fault: &Culprit) -> bool {
-    let fault = fault.as_ref().map(|it| &it.action.fault);
-    matches!(fault, Some(Fault::ConfigureLink { both: true, .. } | Fault::ChangeSetting(..)))
+fn action_of(culprit: &Culprit) -> Option<&Fault> {
+    culprit.as_ref().map(|it| &it.action.fault)
 }

@@ -193,7 +193,7 @@ fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faults) 
     let refusers = |id: &str| -> NodeSet {
         candidacy.refusals.iter().filter(|(_, reason)| reason.0 == id).map(|&(voter, _)| voter).collect()
     };
-    let last_term = |node| sim.inspect(node).log_end.map(|end| end.term);
+    let last_term = |node| sim.inspect_from(node, usize::MAX).log_end.map(|end| end.term);
     let voters = refusers("log_not_up_to_date");
     let is_overtaken =
         sim.nodes().any(|other| other.id() != node && other.hears(node) && other.term() > candidacy.proposed_term());

@@ -56,7 +56,7 @@ impl Strategy for Quorum {
             }
             deposed(now, leader, first)
         };
-        cause.faults.merge(&reconfiguration(now, leader, self.members));
+        cause.faults.merge(&reconfiguration(now, leader, self.members, detection));
         Some(Failover::new(sim, Some(leader), cause, detection))
     }
 

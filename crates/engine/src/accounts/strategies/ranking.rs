@@ -120,12 +120,14 @@ impl Ranking {
         let ended = last.ended.unwrap_or_default();
         let is_straggler = now.winner.is_none() && now.step.delivery.is_some_and(|flight| flight.sent_at <= ended.at);
         // The announcement was still on its way when another node gave up on the previous leader.
-        let is_late = first.is_some_and(|it| {
-            let problem = explain_doubt(now, leader, it).map(|cause| cause.problem);
-            let is_cut_off = matches!(problem, Some(Problem::Unheard(_, Silence::Cut)));
-            it.old_leader != Some(leader) && it.old_leader == last.previous && !is_cut_off
-        });
-        let reopens = is_straggler && last.is_reunion() || now.is_aftermath(last) && (last.is_recovery() || is_late);
+        let is_late = |it: &Reaction| {
+            let problem = || explain_doubt(now, leader, it).map(|cause| cause.problem);
+            it.old_leader != Some(leader)
+                && it.old_leader == last.previous
+                && !matches!(problem(), Some(Problem::Unheard(_, Silence::Cut)))
+        };
+        let reopens = is_straggler && last.is_reunion()
+            || now.is_aftermath(last) && (last.is_recovery() || first.is_some_and(is_late));
         if reopens {
             Arc::make_mut(last).reopen(sim, first.and_then(|it| it.doubt));
         }

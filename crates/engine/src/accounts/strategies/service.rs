@@ -69,7 +69,9 @@ impl Strategy for Service {
         }
         failover.update_stall(sim, now.obstacle(failover, missing_service));
         if is_new || !now.step.process?.is_node() {
-            let before = std::mem::replace(&mut self.holder, sim.facts().tenure_on_record());
+            let is_journaled = sim.failover_rules().dismissal.is_some();
+            let holder = if is_journaled { sim.journal().holder() } else { sim.facts().tenure_on_record() };
+            let before = std::mem::replace(&mut self.holder, holder);
             let has_moved =
                 if is_new { self.holder.map(|it| it.0) != failover.previous } else { before != self.holder };
             if has_moved && !matches!(now.step.notes[..], [Note::EpochRaised { .. }]) {

@@ -46,9 +46,9 @@ impl Inspect for Raft {
         if !self.is_fully_persisted() {
             inspection.add_row("term_in_memory", DisplayValue::Number(self.current_term));
             inspection.add_row("vote_in_memory", self.voted_for.map_or(DisplayValue::Empty, DisplayValue::Process));
-            inspection.add_row("log_in_memory", DisplayValue::Numbers(log_terms(&self.log)));
+            inspection.add_row("log_in_memory", DisplayValue::Numbers(log_terms(&self.log, inspection)));
         }
-        inspection.deciding = deciding_state(self.current_term, self.voted_for, &self.log);
+        inspection.deciding = deciding_state(self.current_term, self.voted_for, log_terms(&self.log, inspection));
         inspection.deciding.push(("commit", DisplayValue::Number(self.commit_index)));
         match &self.role {
             Role::Follower { .. } if self.follower_reads.is_empty() => {}
@@ -64,7 +64,7 @@ impl Inspect for Raft {
     fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
         inspection.subtitle = Some(("term", DisplayValue::Number(disk.term)));
         inspection.vote = disk.vote.map(|to| CastVote { candidate: to, term: Term::new(disk.term), binding: true });
-        inspection.deciding = deciding_state(disk.term, disk.vote, &disk.log);
+        inspection.deciding = deciding_state(disk.term, disk.vote, log_terms(&disk.log, inspection));
         add_log(&disk.log, 0, inspection);
         add_disk_rows(disk, inspection);
     }
@@ -95,19 +95,26 @@ impl Inspect for Raft {
 fn add_disk_rows(disk: &Disk, inspection: &mut Inspection) {
     inspection.add_durable_row("term", DisplayValue::Number(disk.term));
     inspection.add_durable_row("vote", disk.vote.map_or(DisplayValue::Empty, DisplayValue::Process));
-    inspection.set_stored_log(log_terms(&disk.log));
+    let terms = log_terms(&disk.log, inspection);
+    inspection.set_stored_log(terms);
     if disk.log.snapshot_index() > 0 {
         inspection.add_durable_row("snapshot", DisplayValue::Number(disk.log.snapshot_index()));
     }
 }
 
-fn deciding_state(term: u64, vote: Option<ProcessId>, log: &Log) -> Vec<(&'static str, DisplayValue)> {
+fn deciding_state(term: u64, vote: Option<ProcessId>, terms: Vec<u64>) -> Vec<(&'static str, DisplayValue)> {
     let vote = vote.map_or(DisplayValue::Empty, DisplayValue::Process);
-    vec![("term", DisplayValue::Number(term)), ("vote", vote), ("log", DisplayValue::Numbers(log_terms(log)))]
+    vec![("term", DisplayValue::Number(term)), ("vote", vote), ("log", DisplayValue::Numbers(terms))]
 }
 
-fn log_terms(log: &Log) -> Vec<u64> {
-    log.entries_after(log.snapshot_index(), usize::MAX).iter().map(|entry| entry.term).collect()
+/// How many entries are left out. The last one never is.
+fn skipped_entries(log: &Log, inspection: &Inspection) -> usize {
+    inspection.wanted_from.min(log.entries().len().saturating_sub(1))
+}
+
+fn log_terms(log: &Log, inspection: &Inspection) -> Vec<u64> {
+    let after = log.snapshot_index().max(skipped_entries(log, inspection) as u64);
+    log.entries_after(after, usize::MAX).iter().map(|entry| entry.term).collect()
 }
 
 /// The change that the log's latest configuration makes to the voters, until it is committed.
@@ -126,7 +133,9 @@ fn add_log(log: &Log, commit_index: u64, inspection: &mut Inspection) {
         changes_members: matches!(entry.command, Command::Members(_)),
         value: log.digest(index).and_then(|(_, value)| LogEntry::unpack(value)),
     };
-    let entries = log.entries().iter().zip(1..).map(entry).collect();
+    let skipped = skipped_entries(log, inspection);
+    let entries = log.entries()[skipped..].iter().zip(skipped as u64 + 1..).map(entry).collect();
+    inspection.skipped_entries = skipped;
     inspection.replica = Some(Replica { kind: LogKind::Entries, entries });
     let first = log.last_index().saturating_sub(MAX_VISIBLE_ENTRIES).max(log.snapshot_index()) + 1;
     inspection.log_start = first;

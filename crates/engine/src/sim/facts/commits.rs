@@ -13,26 +13,38 @@ pub struct Commits {
     log: Vec<Option<Identity>>,
     /// The entries committed in place of a lost one, with their positions.
     replacements: Vec<(usize, Identity)>,
+    known_prefix: usize,
 }
 
 impl Commits {
     /// Whether the entry of `replica` at `position`, counted from 0, was committed, even if its node doesn't know that.
     pub fn contains(&self, replica: &Replica, position: usize) -> bool {
-        let entry = identity(replica, position);
+        self.has(position, identity(replica, position))
+    }
+
+    fn has(&self, position: usize, entry: Identity) -> bool {
         self.log.get(position) == Some(&Some(entry)) || self.replacements.contains(&(position, entry))
     }
 
-    pub(in crate::sim) fn remember(&mut self, replica: Option<&Replica>) {
+    /// How many positions from the start have an entry.
+    pub(in crate::sim) fn known_prefix(&self) -> usize {
+        self.known_prefix
+    }
+
+    /// `replica` lacks the first `skipped` entries of its node's log.
+    pub(in crate::sim) fn remember(&mut self, replica: Option<&Replica>, skipped: usize) {
         let Some(replica) = replica else { return };
-        self.log.resize(self.log.len().max(replica.entries.len()), None);
-        for (position, entry) in replica.entries.iter().enumerate() {
-            if entry.is_committed && !self.contains(replica, position) {
-                match self.log[position] {
-                    None => self.log[position] = Some(identity(replica, position)),
-                    Some(_) => self.replacements.push((position, identity(replica, position))),
-                }
+        self.log.resize(self.log.len().max(skipped + replica.entries.len()), None);
+        for index in (0..replica.entries.len()).filter(|&index| replica.entries[index].is_committed) {
+            let position = skipped + index;
+            let entry = identity(replica, index);
+            match self.log[position] {
+                None => self.log[position] = Some(entry),
+                Some(_) if self.has(position, entry) => {}
+                Some(_) => self.replacements.push((position, entry)),
             }
         }
+        self.known_prefix += self.log[self.known_prefix..].iter().take_while(|entry| entry.is_some()).count();
     }
 
     pub(super) fn values(&self) -> impl Iterator<Item = ShortText> {

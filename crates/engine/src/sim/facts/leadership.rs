@@ -18,6 +18,7 @@ pub(crate) struct Leadership {
     pub highest_term: Option<Term>,
     pub(super) tokens: Vec<IssuedToken>,
     pub(super) has_followed_leader: bool,
+    highest_token: Option<FencingToken>,
     claimed: NodeSet,
     running: NodeSet,
     /// The leaders whose term has risen without an election, so that their tenure continues.
@@ -77,14 +78,15 @@ impl Leadership {
 
     pub fn record_token(&mut self, at: Micros, process: ProcessId, token: FencingToken) {
         let is_known = |issued: &IssuedToken| (issued.process, issued.token) == (process, token);
-        if !self.tokens.iter().rev().any(is_known) {
+        if Some(token) > self.highest_token || !self.tokens.iter().rev().any(is_known) {
+            self.highest_token = self.highest_token.max(Some(token));
             self.tokens.push(IssuedToken { at, process, token });
         }
     }
 
     /// The highest token issued to any leader.
     pub fn highest_token(&self) -> Option<FencingToken> {
-        self.tokens.iter().map(|issued| issued.token).max()
+        self.highest_token
     }
 
     /// Accounts for a change in the role state or status of the process at `slot`.

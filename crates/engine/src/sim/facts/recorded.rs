@@ -127,7 +127,10 @@ impl RecordedFacts {
             let earlier_step_downs = self.step_downs.len();
             if before.role == Role::Leader && after.role != Role::Leader && kernel.statuses[slot] != Status::Down {
                 self.step_downs.push(StepDown::new(sim, &self.step, node, before.term));
-                self.commits.remember(sim.inspect(node).replica.as_ref());
+                // Only a violation can replace an entry that is already known to be committed.
+                let known = if self.violations.is_empty() { self.commits.known_prefix() } else { 0 };
+                let inspection = sim.inspect_from(node, known);
+                self.commits.remember(inspection.replica.as_ref(), inspection.skipped_entries);
             }
             self.candidate_transitions += u64::from(before != after && after.role == Role::Candidate);
             if before != after || self.step.process == Some(node) {

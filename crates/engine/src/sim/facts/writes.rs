@@ -65,7 +65,7 @@ impl Writes {
             nodes.filter_map(|node| Some((node, sim.inspect(node).replica?))).collect();
         let log_kind = replicas.first().map(|(_, replica)| replica.kind);
         let mut commits = sim.facts().commits().clone();
-        replicas.iter().for_each(|(_, replica)| commits.remember(Some(replica)));
+        replicas.iter().for_each(|(_, replica)| commits.remember(Some(replica), 0));
         let holders = |position: usize, term: Option<Term>, value| -> NodeSet {
             let holds = |(_, replica): &&(ProcessId, Replica)| {
                 let entry = replica.entries.get(position).filter(|entry| entry.term.is_some());

@@ -31,7 +31,7 @@ pub struct Hindrance {
     pub harm: Harm,
     pub fault: Culprit,
     pub began: Mark,
-    /// When it was repaired, or when the last message or write that it delayed is through. `Micros::MAX` until a repair.
+    /// When it was repaired, or when the last message or write that it delayed is through. `Micros::MAX` while it lasts.
     pub until: Micros,
     /// The most that it has moved a message, disk write or timer.
     pub delay: Micros,

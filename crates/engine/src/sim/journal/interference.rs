@@ -14,9 +14,17 @@ pub(in crate::sim) enum Dial {
 
 impl Kernel {
     pub(in crate::sim) fn journal_dial(&mut self, dial: Dial) {
-        if self.history.is_enabled() {
-            self.facts.journal.dials.insert(dial, self.current_action());
+        if !self.history.is_enabled() {
+            return;
         }
+        self.facts.journal.dials.insert(dial, self.current_action());
+        // Each lasting delay ends with its messages in flight. If it still applies, the next message renews it.
+        for list in self.facts.journal.hindrances.values_mut() {
+            for hindrance in list.iter_mut().filter(|it| it.harm == Harm::Delayed && it.until == Micros::MAX) {
+                hindrance.until = self.now + hindrance.delay;
+            }
+        }
+        self.network.forget_journaled_transits();
     }
 
     /// The action that set the override `own` if there is one, and otherwise the network's setting.
@@ -66,14 +74,17 @@ impl Kernel {
             self.hinder(link, Harm::Delayed, filter.action, filter.delay, arrives_at);
         }
         let (_, longest) = self.network.latency(from, to);
-        let own = self.network.link(from, to).overrides.latency.map(|_| Dial::Link(from, to));
-        let (fault, delay) = if transit > longest && self.network.config.tail_probability > 0 {
-            (self.turned_by(None, NetworkConfig::TAIL_KEY), transit - longest)
-        } else {
-            (self.turned_by(own, NetworkConfig::LATENCY_KEY), transit.min(longest).saturating_sub(self.usual_latency))
-        };
-        if fault.is_some() && delay > 0 {
-            self.hinder(link, Harm::Delayed, fault, delay, arrives_at);
+        if transit > longest && self.network.config.tail_probability > 0 {
+            if let fault @ Some(_) = self.turned_by(None, NetworkConfig::TAIL_KEY) {
+                self.hinder(link, Harm::Delayed, fault, transit - longest, arrives_at);
+            }
+        } else if transit.min(longest) > self.usual_latency.max(self.network.link(from, to).journaled_transit) {
+            let transit = transit.min(longest);
+            self.network.link_mut(from, to).journaled_transit = transit;
+            let own = self.network.link(from, to).overrides.latency.map(|_| Dial::Link(from, to));
+            if let fault @ Some(_) = self.turned_by(own, NetworkConfig::LATENCY_KEY) {
+                self.hinder(link, Harm::Delayed, fault, transit - self.usual_latency, Micros::MAX);
+            }
         }
     }
 

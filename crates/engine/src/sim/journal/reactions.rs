@@ -3,7 +3,7 @@
 use super::{Culprit, Detection, Journal, Mark, Means, append};
 use crate::sim::cluster::term_and_role::RoleState;
 use crate::sim::facts::{Step, StepDownCause};
-use crate::sim::{EventKind, Fault, Micros, Note, ProcessId, Role, Simulation};
+use crate::sim::{EventKind, Fault, Micros, Note, ProcessId, Role, Simulation, Term};
 
 /// A step in which a node changed its role, term or leader, or campaigned again.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -31,6 +31,11 @@ impl Journal {
     /// The last time that any process concluded that it had no leader, rightly or not.
     pub fn latest_detection(&self) -> Option<Detection> {
         self.detection
+    }
+
+    /// The leader on the record of a service whose rules have a `dismissal`.
+    pub fn holder(&self) -> Option<(ProcessId, Term)> {
+        self.holder
     }
 
     /// The doubt that began the latest spell without a leader that `node` had by the step `by`. A candidate that keeps

@@ -72,6 +72,8 @@ pub struct Link {
     last_arrival: Micros,
     pub(super) backoff: Option<Backoff>,
     pub(super) peak_backlog: u16,
+    /// The longest transit that the journal has seen since a latency last changed. Shorter ones tell it nothing new.
+    pub(in crate::sim) journaled_transit: Micros,
 }
 
 /// The network's decision on whether and when one message arrives.
@@ -169,6 +171,7 @@ impl Network {
                 last_arrival: 0,
                 backoff: None,
                 peak_backlog: 0,
+                journaled_transit: 0,
             }));
         }
         self.groups.clear();
@@ -191,6 +194,10 @@ impl Network {
 
     pub fn link(&self, from: ProcessId, to: ProcessId) -> &Link {
         &self.links[self.index(from, to)]
+    }
+
+    pub(in crate::sim) fn forget_journaled_transits(&mut self) {
+        self.links.iter_mut().for_each(|link| link.journaled_transit = 0);
     }
 
     pub(crate) fn link_mut(&mut self, from: ProcessId, to: ProcessId) -> &mut Link {

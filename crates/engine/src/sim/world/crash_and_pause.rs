@@ -62,7 +62,7 @@ impl<P: Protocol> World<P> {
         self.kernel.record(process, EventKind::Crashed);
         if self.kernel.history.is_enabled() {
             let replica = Simulation::inspect(self, process).replica;
-            self.kernel.facts.commits.remember(replica.as_ref());
+            self.kernel.facts.commits.remember(replica.as_ref(), 0);
         }
         self.processes[slot] = None;
         self.pending_io[slot].clear();

@@ -67,8 +67,8 @@ impl<P: Protocol> Simulation for World<P> {
         self.finish_step()
     }
 
-    fn inspect(&self, process: ProcessId) -> Inspection {
-        let mut inspection = Inspection::default();
+    fn inspect_from(&self, process: ProcessId, position: usize) -> Inspection {
+        let mut inspection = Inspection { wanted_from: position, ..Inspection::default() };
         if process == ProcessId::Store {
             return inspection;
         }
