@@ -147,9 +147,12 @@ failover-countdown =
         [database] Die letzte Erneuerung
        *[other] Der letzte Heartbeat
     } { $is_earlier ->
-        [true] kam { $time } vor dem Fehler an.
-       *[false] kam erst { $time } nach dem Fehler an, wie { $node } feststellte.
-    }
+        [true] kam { $time } vor
+       *[false] erreichte { $node } erst { $time } nach
+    } { $is_last ->
+        [true] der letzten dieser Aktionen
+       *[false] dem Fehler
+    }.
 failover-countdown-restarted = die Frist begann nach { $time } neu
 failover-means-vacant =
     { $service ->

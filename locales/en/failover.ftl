@@ -149,7 +149,10 @@ failover-countdown =
     } { $is_earlier ->
         [true] was seen { $time } before
        *[false] reached { $node } { $time } after
-    } the fault.
+    } { $is_last ->
+        [true] the last of those actions
+       *[false] the fault
+    }.
 failover-countdown-restarted = the countdown started over { $time } into the failover
 failover-means-vacant =
     { $service ->

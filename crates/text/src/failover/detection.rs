@@ -48,8 +48,9 @@ impl Teller<'_> {
         }
         let node = self.name(detection.process);
         let is_earlier = from < since.at;
+        let is_last = matches!(self.failover.cause.faults.all(), [first, .., last] if first.mark.at < since.at && last.mark.at == since.at);
         (self.failover.counts_from_fault() && detection.mark.at > since.at)
-            .then(|| t!("failover-countdown", service = self.service, is_earlier, node, time))
+            .then(|| t!("failover-countdown", service = self.service, is_earlier, is_last, node, time))
     }
 
     fn describe_means(&self, detection: Detection) -> String {

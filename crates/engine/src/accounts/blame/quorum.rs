@@ -89,7 +89,7 @@ fn lacked_replies(now: Moment, step_down: Detection) -> Option<Cause> {
 fn deserted(now: Moment, leader: ProcessId, one: Cause) -> Cause {
     // A voter's loyalty, such as a lease that it has granted, can end before its own timer does.
     let since = now.sim.now().saturating_sub(now.sim.failover_rules().timeout);
-    let faults = break_quorum(now, leader, &|waiter| Wait { sim: now.sim, waiter, since }.for_heartbeats(leader));
+    let faults = break_quorum(now, leader, &|waiter| Wait::new(now.sim, waiter, since).for_heartbeats(leader));
     if faults.is_empty() { one } else { Cause { faults, ..one } }
 }
 

@@ -46,7 +46,7 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
     };
     // A lower ID wins only if the leader and every node in between fail to answer it.
     if let Some(candidacy) = now.winner.and_then(|winner| sim.facts().candidacies().latest_of(winner)) {
-        let wait = Wait { sim, waiter: candidacy.node, since: candidacy.from };
+        let wait = Wait::new(sim, candidacy.node, candidacy.from);
         let outranking = higher_ids(sim, candidacy.node) - higher_ids(sim, leader);
         let is_explained = |peer| wait.for_replies(peer).is_some_and(|it| it.follows_from(&cause.faults));
         let unexplained = outranking.nodes().filter(|&peer| !is_explained(peer)).collect();

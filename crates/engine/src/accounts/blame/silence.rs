@@ -24,6 +24,8 @@ pub struct Wait<'a> {
     pub sim: &'a dyn Simulation,
     pub waiter: ProcessId,
     pub since: Micros,
+    /// When it gave up.
+    pub timed_out_at: Micros,
 }
 
 /// Why messages didn't arrive in time.
@@ -77,13 +79,22 @@ struct Clue<'a> {
 }
 
 impl<'a> Wait<'a> {
+    pub fn new(sim: &'a dyn Simulation, waiter: ProcessId, since: Micros) -> Wait<'a> {
+        Wait { sim, waiter, since, timed_out_at: sim.now() }
+    }
+
     /// The wait that led to `detection`. Unless a timer says otherwise, it had then lasted for the protocol's timeout.
     /// It extends until now, because a later fault can be what keeps the process from being reassured.
     pub fn before(sim: &'a dyn Simulation, detection: Detection) -> Wait<'a> {
         // A service's client steps down on a deadline of its own. A quorum's leader does so in a periodic check.
         let deadline = detection.timer_set.filter(|_| sim.has_service()).map(|it| detection.mark.at - it.at);
         let waited = detection.means.timeout().or(deadline).unwrap_or(sim.failover_rules().timeout);
-        Wait { sim, waiter: detection.process, since: detection.mark.at.saturating_sub(waited) }
+        Wait {
+            sim,
+            waiter: detection.process,
+            since: detection.mark.at.saturating_sub(waited),
+            timed_out_at: detection.mark.at,
+        }
     }
 
     /// What kept the heartbeats of `sender` away. A connection, as in Zab or over TCP, and a service need both directions.
@@ -131,11 +142,12 @@ impl<'a> Wait<'a> {
             it.flight.arrives_at >= self.since && links.contains(&(it.flight.message.from, it.flight.message.to))
         };
         let lost: Vec<&Loss> = journal.losses().filter(is_missed).collect();
+        let missed = lost.iter().filter(|it| it.flight.arrives_at <= self.timed_out_at).count().max(1);
         let hindered = links.iter().flat_map(|&(from, to)| {
             journal.hindrances(from, to).iter().filter_map(move |it| self.judge_hindrance(from, it, is_reply))
         });
         let mut clues: Vec<Clue> = Vec::new();
-        for clue in lost.iter().map(|it| self.judge_loss(it, lost.len())).chain(hindered) {
+        for clue in lost.iter().map(|it| self.judge_loss(it, missed)).chain(hindered) {
             match clues.iter_mut().find(|it| (it.fault, it.silence) == (clue.fault, clue.silence)) {
                 Some(known) => {
                     known.cost += clue.cost;
@@ -148,6 +160,7 @@ impl<'a> Wait<'a> {
     }
 
     /// A lost message costs the time until the next heartbeat, but on a connection it also closes that connection.
+    /// `count` messages were lost that would have come in time.
     fn judge_loss(self, Loss { flight, fault, rate }: &'a Loss, count: usize) -> Clue<'a> {
         let closes = flight.transport == Transport::Connection && self.sim.uses_connections();
         let length = self.length();

@@ -1,6 +1,6 @@
 //! Follows the attempts of an algorithm in which each candidate collects its own votes.
 
-use crate::accounts::blame::{Faults, separating, stopping};
+use crate::accounts::blame::{Blame, Faults, Wait, separating, stopping};
 use crate::accounts::failover::{Attempt, Choice, Defeat, Failover, Head};
 use crate::sim::facts::{Candidacy, Motive, Step, has_purpose};
 use crate::sim::journal::Mark;
@@ -207,7 +207,13 @@ fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faults) 
         Some(&(_, reason)) => Defeat::Refused(refusers(reason.0), reason),
         // Custom code gives no reasons for its refusals.
         None if sim.nodes().any(is_rival) => Defeat::Outvoted,
-        None => Defeat::Unfinished,
+        None => {
+            let wait = Wait::new(sim, node, candidacy.from);
+            let awaited = (sim.node(node).connected_nodes() & sim.members_of(node).voters) - candidacy.votes;
+            let late: Vec<Blame> =
+                awaited.nodes().filter_map(|it| wait.for_replies(it)).filter(|it| it.is_certain).collect();
+            return (Defeat::Unfinished, Blame::together(&late).unwrap_or_default().faults);
+        }
     };
     (defeat, Faults::default())
 }

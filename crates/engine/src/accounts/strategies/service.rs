@@ -17,6 +17,8 @@ pub struct Service {
     timekeeper: Option<ProcessId>,
     /// How the old leader gave up by itself.
     step_down: Option<Detection>,
+    /// Each standby's latest finding that a healthy leader's lease had lapsed.
+    lapses: Vec<Detection>,
     /// Whether the leader was already cut off from the service when it learned of its win.
     has_won_disconnected: bool,
 }
@@ -30,6 +32,10 @@ impl Strategy for Service {
         let sim = now.sim;
         let leader = last.winner()?;
         self.step_down = None;
+        if let Some(lapse) = now.detection.filter(|it| matches!(it.means, Means::LeaseLapsed(_))) {
+            self.lapses.retain(|it| it.process != lapse.process);
+            self.lapses.push(lapse);
+        }
         let may_fail = now.step.is_action()
             || now.step.is_random_pause()
             || self.has_won_disconnected && last.ended < Some(Mark::now(sim));
@@ -49,7 +55,10 @@ impl Strategy for Service {
         }
         // A standby's attempt to take the lease begins a failover only once it has succeeded.
         let claim = sim.journal().latest_detection().filter(|it| Some(it.process) == now.winner);
-        let detection = now.detection.or(claim);
+        // The leader can learn of that success before the standby does.
+        let holder = sim.facts().leader_on_record().filter(|&it| it != leader);
+        let lapse = self.lapses.iter().find(|it| Some(it.process) == holder && Some(it.mark) > last.ended);
+        let detection = lapse.copied().or(now.detection).or(claim);
         let mut failover = Failover::new(sim, Some(leader), deposed(now, leader, detection), detection);
         failover.began = claim.map_or(failover.began, |it| it.mark).max(last.ended?);
         Some(failover)

@@ -68,3 +68,32 @@ fn a_coordinator_that_needs_a_quorum_names_the_missing_nodes() {
     let player = play("bully, nodes: 3, settings: {quorum: 2}", "at: 2s, crash: 1; at: 3s, pause: 2", 5);
     assert_tells(&player, &["crashed N1 and paused N2. N3 got no answer"]);
 }
+
+#[test]
+fn a_standbys_fast_clock_is_named_even_if_the_leader_learns_of_the_takeover_first() {
+    let mut player = play("lease", "at: 3s, drift: 1, rate: +900%", 3);
+    player.advance_until(2_000_000, &|sim| sim.node(n(1)).is_leader());
+    assert_tells(&player, &["N1's clock ran at the wrong rate", "N1 noticed", "N1 acquired"]);
+}
+
+#[test]
+fn the_slow_disks_that_keep_elections_from_finishing_are_named() {
+    let script = "at: 1s, slow_disk: 1, time: 700ms; at: 1s, slow_disk: 2, time: 700ms; at: 2s, crash: leader";
+    assert_tells(&play("paxos", script, 6), &["attempts failed", "disk latency", "gave up waiting"]);
+}
+
+#[test]
+fn only_the_messages_that_would_have_come_in_time_are_counted() {
+    let mut player = play("bully", "at: 2s, link: {from: 5, to: 4, loss: 80%}", 2);
+    player.advance_until(2_000_000, &|sim| sim.node(n(4)).is_leader());
+    assert_tells(&player, &["because 3 messages were lost"]);
+}
+
+#[test]
+fn with_several_faults_the_row_says_which_one_its_times_count_from() {
+    let script = "at: 3267ms, link: {from: 3, to: 1, latency: 3s}; at: 3865ms, crash: 2";
+    assert_tells(
+        &play("zab, nodes: 3, seed: 37", script, 5),
+        &["noticed after 445 ms", "before the last of those actions"],
+    );
+}
