@@ -4,9 +4,9 @@
 //! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
 //! 2. Otherwise, `deposed` in `quorum`, `ranking` or `service` finds the processes that gave up on it, and asks why
 //!    (`doubts`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
-//! 3. The strategies can add four things to that cause: another failure of the leader ([`amend`]), a change of the voters
-//!    (`quorum::reconfiguration`), timeouts forced at the same instant (`orders::forced_at`), and the repair of a
-//!    service (`service::dismissed_after_repair`).
+//! 3. The strategies can add to that cause: another failure of the leader ([`amend`]), an earlier fault that hastened the
+//!    detection ([`head_start`]), a change of the voters (`quorum::reconfiguration`), timeouts forced at the same instant
+//!    (`orders::forced_at`), and the repair of a service (`service::dismissed_after_repair`).
 //!
 //! Two processes are *connected* if both run and neither direction of their link is cut. Packet loss, dropped messages
 //! and delays never disconnect them, however severe, and so lead to step 2. A leader is *disconnected* if it isn't
@@ -29,6 +29,7 @@ pub(super) use silence::{Blame, Wait};
 use super::Moment;
 use super::failover::{Cause, Failover, Problem};
 use crate::sim::ProcessId;
+use crate::sim::journal::Detection;
 
 /// The cause of a `problem` that is plain from the state of the processes and links.
 pub(super) fn failure(now: Moment, leader: ProcessId, problem: Problem) -> Cause {
@@ -50,5 +51,24 @@ pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, pro
     if problem.id() != cause.problem.id() && cause.problem != Problem::Crashed {
         cause.problem = problem;
         cause.faults.merge(&failure(now, leader, problem).faults);
+    }
+}
+
+/// Adds an earlier fault that was already running out the timeout by which the loss has just been noticed. It must suffice
+/// for that timeout, and have had more than a third of the wait to itself. `deposes_alone` says whether one such
+/// timeout is enough to lose a leader.
+pub(super) fn head_start(
+    now: Moment,
+    failover: &mut Failover,
+    deposes_alone: fn(Moment, ProcessId, Detection) -> bool,
+) {
+    let timed_out = now.detection.filter(|&it| failover.detection == Some(it) && it.means.timeout().is_some());
+    let Some((detection, leader)) = timed_out.zip(failover.previous) else { return };
+    let wait = Wait::before(now.sim, detection);
+    if wait.since + (now.sim.now() - wait.since) / 3 < failover.since.at
+        && deposes_alone(now, leader, detection)
+        && let Some(blame) = (now.rules.explain_timeout)(wait, leader).filter(|it| it.is_certain)
+    {
+        failover.cause.faults.merge(&blame.faults.filter(|it| it.mark < failover.since));
     }
 }

@@ -63,7 +63,7 @@ fn is_timeout(means: Means) -> bool {
 
 /// A Raft candidate deposes the leader by raising its term. A Paxos proposer does so by rejecting a heartbeat, so their
 /// link must let some messages through. Otherwise, and with PreVote and in Zab, the other voters need reasons of their own.
-fn deposes_alone(now: Moment, leader: ProcessId, doubt: Detection) -> bool {
+pub fn deposes_alone(now: Moment, leader: ProcessId, doubt: Detection) -> bool {
     let mut candidacies = now.sim.facts().candidacies().recent().iter();
     let first = candidacies.find(|it| it.node == doubt.process && it.step >= doubt.mark.event);
     let passes = |from, to| !now.sim.network().drops_everything(from, to) && !now.sim.filters_out(from, to);

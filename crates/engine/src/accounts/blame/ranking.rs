@@ -60,6 +60,11 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
     (cause, detection)
 }
 
+/// Any election deposes a ring's leader. In Bully, a node wins on its own only if no other node outranks it.
+pub fn deposes_alone(now: Moment, leader: ProcessId, doubt: Detection) -> bool {
+    now.rules.relays() || (higher_ids(now.sim, doubt.process) - leader.into()).is_empty()
+}
+
 /// What kept all of the `peers` from answering.
 fn unanswered(wait: Wait, peers: NodeSet) -> Blame {
     let silences: Vec<Blame> = peers.nodes().filter_map(|peer| wait.for_replies(peer)).collect();

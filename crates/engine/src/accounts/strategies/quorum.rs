@@ -2,8 +2,8 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::quorum::{deposed, follows, reconfiguration};
-use crate::accounts::blame::{orders, tenure_start};
+use crate::accounts::blame::quorum::{deposed, deposes_alone, follows, reconfiguration};
+use crate::accounts::blame::{head_start, orders, tenure_start};
 use crate::accounts::failover::{Failover, Obstacle, Problem, Win};
 use crate::sim::journal::Mark;
 use crate::sim::{Members, ProcessId, Role, Simulation};
@@ -71,6 +71,7 @@ impl Strategy for Quorum {
             now.detection.filter(|it| is_blocked || sim.facts().takes_part(it.process)),
             now.winner,
         );
+        head_start(now, failover, deposes_alone);
         if matches!(failover.cause.problem, Problem::Forced(_)) && (is_new || now.step.is_action()) {
             failover.cause.faults.merge(&orders::forced_at(sim, failover.since.at));
         }

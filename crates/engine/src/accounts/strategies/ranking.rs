@@ -67,6 +67,7 @@ impl Strategy for Ranking {
                 .then(|| Detection::already_electing(it.mark, if is_campaigning { sender } else { it.process }))
         });
         failover.notice_first(sim, detection, now.winner);
+        blame::head_start(now, failover, blame::ranking::deposes_alone);
         failover.update_stall(sim, now.obstacle(failover, |_| Obstacle::NoneRunning));
         let running = facts.running_leaders();
         let own = sim.node(failover.previous?).known_leader().filter(|&leader| running.contains(leader));

@@ -2,8 +2,8 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::breaks_since;
 use crate::accounts::blame::service::{deposed, dismissed_after_repair, reaches_majority};
+use crate::accounts::blame::{breaks_since, head_start};
 use crate::accounts::failover::{Attempt, Defeat, Failover, Obstacle, Problem, Win};
 use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{CoordinationState, Note, ProcessId, Simulation, Term};
@@ -69,6 +69,7 @@ impl Strategy for Service {
         if failover.detection.is_none_or(is_step_down) {
             self.follow_countdown(now, failover);
             self.notice(now, failover);
+            head_start(now, failover, |_, _, _| true);
         }
         if let Some(leader) = failover.previous {
             failover.damage.check_replicas(sim, leader);

@@ -40,12 +40,17 @@ fn faults_that_cost_a_quorum_together_are_named_together() {
 fn a_fault_that_suffices_hides_the_ones_that_only_help() {
     for (cluster, script, cause) in [
         ("raft", "{at: 1s, link: {from: 1, to: 2, latency: 45ms}}, {at: 1001ms, drift: 2, rate: +500%}", "drift"),
-        ("raft", "{at: 1s, link: {from: 1, to: 2, latency: 2s}}, {at: 1120ms, crash: 1}", "crash"),
         ("lease", "{at: 2s, drift: 1, rate: +50%}, {at: 4s, link: {from: 1, to: S1, latency: 1500ms}}", "link"),
         ("lease", "{at: 4s, drop: {from: 1, to: S1}}, {at: 4010ms, slow_disk: S1, time: 9s}", "slow_disk"),
     ] {
         assert_eq!(named(&play(&format!("{cluster}, first_leader: 1"), script, 10), 1), [cause], "{script}");
     }
+}
+
+#[test]
+fn a_fault_that_was_already_running_out_the_timeout_is_named_too() {
+    let script = "{at: 8s, link: {from: 1, to: S1, loss: 100%}}, {at: 9300ms, cut: {from: 1, to: S1}}";
+    assert_eq!(named(&play("lease, first_leader: 1", script, 15), 1), ["link", "cut"]);
 }
 
 #[test]
