@@ -67,8 +67,8 @@ pub(super) fn head_start(
     let wait = Wait::before(now.sim, detection);
     if wait.since + (now.sim.now() - wait.since) / 3 < failover.since.at
         && deposes_alone(now, leader, detection)
-        && let Some(blame) = (now.rules.explain_timeout)(wait, leader).filter(|it| it.is_certain)
+        && let Some(blame) = (now.rules.explain_timeout)(wait, leader)
     {
-        failover.cause.faults.merge(&blame.faults.filter(|it| it.mark < failover.since));
+        failover.cause.faults.merge(&blame.sufficient.filter(|it| it.mark < failover.since));
     }
 }
