@@ -49,7 +49,7 @@ fn a_fault_that_suffices_hides_the_ones_that_only_help() {
 
 #[test]
 fn a_fault_that_was_already_running_out_the_timeout_is_named_too() {
-    let script = "{at: 8s, link: {from: 1, to: S1, loss: 100%}}, {at: 9300ms, cut: {from: 1, to: S1}}";
+    let script = "{at: 8s, link: {from: 1, to: S1, loss: 100%}}, {at: 9700ms, cut: {from: 1, to: S1}}";
     assert_eq!(named(&play("lease, first_leader: 1", script, 15), 1), ["link", "cut"]);
 }
 
