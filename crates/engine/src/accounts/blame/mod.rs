@@ -4,7 +4,7 @@
 //! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
 //! 2. Otherwise, `deposed` in `quorum`, `ranking` or `service` finds the processes that gave up on it, and asks why
 //!    (`doubts`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
-//! 3. The strategies can add to that cause: another failure of the leader ([`amend`]), an earlier fault that hastened the
+//! 3. The strategies can add to that cause: another failure of the leader ([`amend`]), an earlier fault that sped up the
 //!    detection ([`head_start`]), a change of the voters (`quorum::reconfiguration`), timeouts forced at the same instant
 //!    (`orders::forced_at`), and the repair of a service (`service::dismissed_after_repair`).
 //!

@@ -45,7 +45,7 @@ impl Blame {
         self.faults.without(faults).is_empty() || self.sufficient.all().iter().any(|it| faults.contains(it))
     }
 
-    /// For news that travels along several legs, of which one is enough to stop it. The first certain blame stands alone.
+    /// For a message that crosses several links, any of which can stop it. The first certain blame stands alone.
     pub fn along(legs: impl IntoIterator<Item = Option<Blame>>) -> Option<Blame> {
         let legs: Vec<Blame> = legs.into_iter().flatten().collect();
         legs.iter().find(|it| it.is_certain).cloned().or_else(|| Blame::together(&legs))
@@ -84,7 +84,7 @@ impl<'a> Wait<'a> {
     }
 
     /// The wait that led to `detection`. Unless a timer says otherwise, it had then lasted for the protocol's timeout.
-    /// It extends until now, because a later fault can be what keeps the process from being reassured.
+    /// It extends until now, because a later fault can also keep the next heartbeat from arriving.
     pub fn before(sim: &'a dyn Simulation, detection: Detection) -> Wait<'a> {
         // A service's client steps down on a deadline of its own. A quorum's leader does so in a periodic check.
         let deadline = detection.timer_set.filter(|_| sim.has_service()).map(|it| detection.mark.at - it.at);
@@ -106,7 +106,7 @@ impl<'a> Wait<'a> {
     pub fn for_replies(self, peer: ProcessId) -> Option<Blame> {
         let mut clues = self.clues(peer, true);
         clues.retain(|clue| clue.silence != Silence::Clock(peer));
-        // The waiter sets the pace of its requests, so its haste suffices only if it leaves no time for a round trip.
+        // A fast clock or a shorter timeout suffices only if the wait was shorter than a normal round trip.
         for clue in clues.iter_mut().filter(|clue| matches!(clue.silence, Silence::Clock(_) | Silence::Late)) {
             clue.suffices = self.length() < 2 * self.sim.kernel().usual_latency;
         }
