@@ -1,14 +1,15 @@
 //! Looks up in the journal which action cut a link.
 
 use super::explainer::Explainer;
-use conclave_engine::sim::journal::{Harm, Hindrance};
+use conclave_engine::sim::journal::{Effect, Impairment};
 use conclave_engine::sim::{Event, EventId, ProcessId};
 
 impl<'a> Explainer<'a> {
     /// The action that cut the link from `from` to `to`, if the link was still cut just before event `end`.
     pub(super) fn last_partition(&self, from: ProcessId, to: ProcessId, end: EventId) -> Option<&'a Event> {
-        let lasted = |it: &&Hindrance| it.began.event < end && it.repair.as_ref().is_none_or(|it| it.mark.event >= end);
-        let mut cuts = self.sim.journal().hindrances(from, to).iter().filter(|it| it.harm == Harm::Cut);
+        let lasted =
+            |it: &&Impairment| it.began.event < end && it.repair.as_ref().is_none_or(|it| it.mark.event >= end);
+        let mut cuts = self.sim.journal().impairments(from, to).iter().filter(|it| it.effect == Effect::Cut);
         self.event(cuts.find(lasted)?.began.event)
     }
 

@@ -1,7 +1,7 @@
 //! Blames the crashes, pauses and cuts that keep processes apart.
 
 use super::Faults;
-use crate::sim::journal::Hindrance;
+use crate::sim::journal::Impairment;
 use crate::sim::{Micros, NodeSet, ProcessId, Simulation};
 
 /// The cluster as it would be now if only these `faults` had been injected.
@@ -12,11 +12,11 @@ pub struct Only<'a> {
 
 impl Only<'_> {
     fn is_open(&self, from: ProcessId, to: ProcessId) -> bool {
-        let remains = |it: &Hindrance| it.fault.as_ref().is_none_or(|fault| self.faults.contains(fault));
+        let remains = |it: &Impairment| it.fault.as_ref().is_none_or(|fault| self.faults.contains(fault));
         !self
             .sim
             .journal()
-            .hindrances(from, to)
+            .impairments(from, to)
             .iter()
             .any(|it| it.is_break() && it.until > self.sim.now() && remains(it))
     }
@@ -82,8 +82,8 @@ pub fn separating(sim: &dyn Simulation, nodes: NodeSet, peers: NodeSet) -> Fault
 /// Selects directed links. A process counts as the link to itself.
 type Links<'a> = &'a dyn Fn(ProcessId, ProcessId) -> bool;
 
-fn breaks<'a>(sim: &'a dyn Simulation, links: Links<'a>) -> impl Iterator<Item = &'a Hindrance> {
-    sim.journal().all_hindrances().filter(move |&(from, to, it)| it.is_break() && links(from, to)).map(|(.., it)| it)
+fn breaks<'a>(sim: &'a dyn Simulation, links: Links<'a>) -> impl Iterator<Item = &'a Impairment> {
+    sim.journal().all_impairments().filter(move |&(from, to, it)| it.is_break() && links(from, to)).map(|(.., it)| it)
 }
 
 /// The faults that have kept any of the `links` broken past the time `since`.

@@ -3,7 +3,7 @@
 //!
 //! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
 //! 2. Otherwise, `deposed` in `quorum`, `ranking` or `service` finds the processes that gave up on it, and asks why
-//!    (`doubts`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
+//!    (`suspicions`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
 //! 3. The strategies can add to that cause: another failure of the leader ([`amend`]), an earlier fault that sped up the
 //!    detection ([`head_start`]), a change of the voters (`quorum::reconfiguration`), timeouts forced at the same instant
 //!    (`orders::forced_at`), and the repair of a service (`service::dismissed_after_repair`).
@@ -13,18 +13,18 @@
 //! connected to a quorum or to its service. In a ranking, it is if a follower can't hear it even through other nodes.
 
 mod breaks;
-mod doubts;
 mod faults;
 pub(super) mod orders;
 pub(super) mod quorum;
 pub(super) mod ranking;
 pub(super) mod service;
 mod silence;
+mod suspicions;
 
 pub(super) use breaks::{breaks_since, needed, repairs_since, separating, stopping};
-pub(super) use doubts::{explain_doubt, tenure_start};
 pub use faults::Faults;
 pub(super) use silence::{Blame, Wait};
+pub(super) use suspicions::{explain_suspicion, tenure_start};
 
 use super::Moment;
 use super::failover::{Cause, Failover, Problem};

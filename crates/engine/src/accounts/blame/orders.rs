@@ -22,6 +22,6 @@ pub fn pending(sim: &dyn Simulation, step: &Step, earlier: Option<Cause>) -> Opt
 
 /// The timeouts that were forced at one instant. They are one cause, however few of them it took.
 pub fn forced_at(sim: &dyn Simulation, at: Micros) -> Faults {
-    let doubts = sim.journal().reactions().filter(|it| it.mark.at == at && it.doubt.is_some());
-    Faults::of(doubts.flat_map(|it| &it.order))
+    let suspicions = sim.journal().reactions().filter(|it| it.mark.at == at && it.suspicion.is_some());
+    Faults::of(suspicions.flat_map(|it| &it.order))
 }

@@ -1,7 +1,7 @@
 //! Why a quorum has left a leader that runs and is connected.
 
 use super::breaks::{Only, needed_among, stops_since};
-use super::{Blame, Faults, Wait, explain_doubt, tenure_start};
+use super::{Blame, Faults, Wait, explain_suspicion, tenure_start};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem, Silence};
 use crate::sim::facts::StepDownCause;
@@ -11,9 +11,9 @@ use crate::sim::{Members, NodeSet, ProcessId, QuorumKind, Role, Simulation};
 /// The cause, and who noticed. The loss goes back to the reaction `first`.
 pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cause, Option<Detection>) {
     let sim = now.sim;
-    let doubt = first.and_then(|it| it.doubt);
-    let has_timed_out = doubt.is_some_and(|it| it.process == leader && is_timeout(it.means));
-    let obeys = doubt.is_none_or(|it| {
+    let suspicion = first.and_then(|it| it.suspicion);
+    let has_timed_out = suspicion.is_some_and(|it| it.process == leader && is_timeout(it.means));
+    let obeys = suspicion.is_none_or(|it| {
         it.means == Means::Message(leader)
             || it.process == leader && !(has_timed_out && sim.members_of(leader).may_vote(leader))
     });
@@ -21,22 +21,24 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
         let as_ordered = |it: Detection| {
             if sim.node(it.process).role() == Role::Follower { it } else { Detection { means: Means::Ordered, ..it } }
         };
-        let detection = doubt.map(as_ordered).filter(|it| it.means != Means::SteppedDown(StepDownCause::Ordered));
+        let detection = suspicion.map(as_ordered).filter(|it| it.means != Means::SteppedDown(StepDownCause::Ordered));
         return (order.clone(), detection);
     }
     let unexplained = Cause { problem: Problem::Displaced, faults: Faults::of(&sim.current_action()) };
-    let own = first.and_then(|it| explain_doubt(now, leader, it)).or_else(|| now.order.cloned()).unwrap_or(unexplained);
-    let cause = match doubt {
-        Some(doubt) if has_timed_out => lacked_replies(now, doubt).unwrap_or(own),
-        Some(doubt) if doubt.process == leader || deposes_alone(now, leader, doubt) => own,
+    let own =
+        first.and_then(|it| explain_suspicion(now, leader, it)).or_else(|| now.order.cloned()).unwrap_or(unexplained);
+    let cause = match suspicion {
+        Some(suspicion) if has_timed_out => lacked_replies(now, suspicion).unwrap_or(own),
+        Some(suspicion) if suspicion.process == leader || deposes_alone(now, leader, suspicion) => own,
         _ => deserted(now, leader, own),
     };
     // Of several challengers, the earliest noticed. Where one is too few, the one that cost the quorum did.
     let last_fault = cause.faults.all().last().map_or(0, |fault| fault.mark.at);
     let others = sim.topology().nodes().filter(|&node| sim.facts().takes_part(node));
-    let challenges =
-        others.filter_map(|node| own_doubt(sim, node, leader)?.doubt).filter(|&it| deposes_alone(now, leader, it));
-    (cause, challenges.chain(doubt).filter(|it| it.mark.at >= last_fault).min_by_key(|it| it.mark))
+    let challenges = others
+        .filter_map(|node| own_suspicion(sim, node, leader)?.suspicion)
+        .filter(|&it| deposes_alone(now, leader, it));
+    (cause, challenges.chain(suspicion).filter(|it| it.mark.at >= last_fault).min_by_key(|it| it.mark))
 }
 
 /// The change of the voters, if `leader` would still have a quorum of the `original` ones. It joins any other cause,
@@ -63,12 +65,12 @@ fn is_timeout(means: Means) -> bool {
 
 /// A Raft candidate deposes the leader by raising its term. A Paxos proposer does so by rejecting a heartbeat, so their
 /// link must let some messages through. Otherwise, and with PreVote and in Zab, the other voters need reasons of their own.
-pub fn deposes_alone(now: Moment, leader: ProcessId, doubt: Detection) -> bool {
+pub fn deposes_alone(now: Moment, leader: ProcessId, suspicion: Detection) -> bool {
     let mut candidacies = now.sim.facts().candidacies().recent().iter();
-    let first = candidacies.find(|it| it.node == doubt.process && it.step >= doubt.mark.event);
+    let first = candidacies.find(|it| it.node == suspicion.process && it.step >= suspicion.mark.event);
     let passes = |from, to| !now.sim.network().drops_everything(from, to) && !now.sim.filters_out(from, to);
     match first.and_then(|it| it.asks_for).filter(|_| now.rules.counts_votes) {
-        Some(QuorumKind::Promises) => passes(leader, doubt.process) && passes(doubt.process, leader),
+        Some(QuorumKind::Promises) => passes(leader, suspicion.process) && passes(suspicion.process, leader),
         asks_for => asks_for == Some(QuorumKind::Votes),
     }
 }
@@ -101,8 +103,8 @@ fn deserted(now: Moment, leader: ProcessId, one: Cause) -> Cause {
 fn break_quorum(now: Moment, leader: ProcessId, silenced: &dyn Fn(ProcessId) -> Option<Blame>) -> Faults {
     let sim = now.sim;
     let left = |node| {
-        let faults = match own_doubt(sim, node, leader) {
-            Some(doubt) => explain_doubt(now, leader, doubt)?.faults,
+        let faults = match own_suspicion(sim, node, leader) {
+            Some(suspicion) => explain_suspicion(now, leader, suspicion)?.faults,
             None if follows(sim, node, leader) => return None,
             // A restarted voter has no leader until the next heartbeat.
             None => stops_since(sim, tenure_start(sim, leader), node),
@@ -130,6 +132,8 @@ fn break_quorum(now: Moment, leader: ProcessId, silenced: &dyn Fn(ProcessId) -> 
 }
 
 /// How `node` came to leave `leader`, if it has.
-fn own_doubt(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> Option<&Reaction> {
-    sim.journal().first_doubt(node, Mark::now(sim), tenure_start(sim, leader)).filter(|_| !follows(sim, node, leader))
+fn own_suspicion(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> Option<&Reaction> {
+    sim.journal()
+        .first_suspicion(node, Mark::now(sim), tenure_start(sim, leader))
+        .filter(|_| !follows(sim, node, leader))
 }

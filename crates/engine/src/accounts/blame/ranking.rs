@@ -1,6 +1,6 @@
-//! Why a leader was lost where the highest ID leads. One node's doubt is enough to start an election.
+//! Why a leader was lost where the highest ID leads. One node's suspicion is enough to start an election.
 
-use super::{Blame, Faults, Wait, explain_doubt, needed, repairs_since};
+use super::{Blame, Faults, Wait, explain_suspicion, needed, repairs_since};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem, higher_ids};
 use crate::sim::facts::StepDownCause;
@@ -31,9 +31,11 @@ pub(super) fn reuniting(sim: &dyn Simulation, leader: ProcessId, rival: ProcessI
 pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cause, Option<Detection>) {
     let sim = now.sim;
     let rivalry = now.detection.filter(|it| matches!(it.means, Means::Rival(_) | Means::LowerRival(_)));
-    let Some(doubt) = rivalry.or(first.and_then(|it| it.doubt)) else { return (Problem::Displaced.into(), None) };
-    let wait = Wait::before(sim, doubt);
-    let mut cause = match doubt.means {
+    let Some(suspicion) = rivalry.or(first.and_then(|it| it.suspicion)) else {
+        return (Problem::Displaced.into(), None);
+    };
+    let wait = Wait::before(sim, suspicion);
+    let mut cause = match suspicion.means {
         Means::Rival(rival) | Means::LowerRival(rival) => {
             let faults = wait.for_replies(rival).map_or_else(|| reuniting(sim, leader, rival), |it| it.faults);
             Cause { problem: Problem::Rival(rival), faults }
@@ -42,7 +44,7 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
             let Blame { silence, faults, .. } = unanswered(wait, sim.nodes_where(|node| node.id() != leader));
             Cause { problem: Problem::Unanswered(silence), faults }
         }
-        _ => first.and_then(|it| explain_doubt(now, leader, it)).unwrap_or(Problem::Displaced.into()),
+        _ => first.and_then(|it| explain_suspicion(now, leader, it)).unwrap_or(Problem::Displaced.into()),
     };
     // A lower ID wins only if the leader and every node in between fail to answer it.
     if let Some(candidacy) = now.winner.and_then(|winner| sim.facts().candidacies().latest_of(winner)) {
@@ -54,15 +56,15 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
     }
     let detection = match cause.problem {
         Problem::Returned(_) => now.detection,
-        Problem::Handover => Some(Detection { means: Means::Ordered, ..doubt }),
-        _ => Some(doubt),
+        Problem::Handover => Some(Detection { means: Means::Ordered, ..suspicion }),
+        _ => Some(suspicion),
     };
     (cause, detection)
 }
 
 /// Any election deposes a ring's leader. In Bully, a node wins on its own only if no other node outranks it.
-pub fn deposes_alone(now: Moment, leader: ProcessId, doubt: Detection) -> bool {
-    now.rules.relays() || (higher_ids(now.sim, doubt.process) - leader.into()).is_empty()
+pub fn deposes_alone(now: Moment, leader: ProcessId, suspicion: Detection) -> bool {
+    now.rules.relays() || (higher_ids(now.sim, suspicion.process) - leader.into()).is_empty()
 }
 
 /// What kept all of the `peers` from answering.

@@ -9,7 +9,7 @@
 
 use super::Faults;
 use crate::accounts::failover::Silence;
-use crate::sim::journal::{Culprit, Detection, Harm, Hindrance, Loss};
+use crate::sim::journal::{Culprit, Detection, Effect, Impairment, Loss};
 use crate::sim::protocol::Transport;
 use crate::sim::{Fault, Micros, ProcessId, SettingScope, Simulation};
 use std::cmp::Reverse;
@@ -132,7 +132,7 @@ impl<'a> Wait<'a> {
         })
     }
 
-    /// One clue for each kind of harm that a fault has done, to either process or on the way from `peer`.
+    /// One clue for each effect that a fault has had, on either process or on the way from `peer`.
     fn clues(self, peer: ProcessId, is_reply: bool) -> Vec<Clue<'a>> {
         let is_two_way = is_reply || self.sim.uses_connections() || self.sim.has_service();
         let links = [(peer, peer), (self.waiter, self.waiter), (peer, self.waiter), (self.waiter, peer)];
@@ -143,11 +143,11 @@ impl<'a> Wait<'a> {
         };
         let lost: Vec<&Loss> = journal.losses().filter(is_missed).collect();
         let missed = lost.iter().filter(|it| it.flight.arrives_at <= self.timed_out_at).count().max(1);
-        let hindered = links.iter().flat_map(|&(from, to)| {
-            journal.hindrances(from, to).iter().filter_map(move |it| self.judge_hindrance(from, it, is_reply))
+        let impaired = links.iter().flat_map(|&(from, to)| {
+            journal.impairments(from, to).iter().filter_map(move |it| self.judge_impairment(from, it, is_reply))
         });
         let mut clues: Vec<Clue> = Vec::new();
-        for clue in lost.iter().map(|it| self.judge_loss(it, missed)).chain(hindered) {
+        for clue in lost.iter().map(|it| self.judge_loss(it, missed)).chain(impaired) {
             match clues.iter_mut().find(|it| (it.fault, it.silence) == (clue.fault, clue.silence)) {
                 Some(known) => {
                     known.cost += clue.cost;
@@ -168,22 +168,24 @@ impl<'a> Wait<'a> {
         Clue { fault, silence: Silence::Lost(count), cost, suffices: closes || *rate >= HEAVY_LOSS, is_repaired: false }
     }
 
-    /// Judges a hindrance of `process`, or of its link to the other one. `None` if it can't have contributed.
-    fn judge_hindrance(self, process: ProcessId, hindrance: &'a Hindrance, is_reply: bool) -> Option<Clue<'a>> {
-        let Hindrance { harm, ref fault, began, until, delay, .. } = *hindrance;
+    /// Judges an impairment of `process`, or of its link to the other one. `None` if it can't have contributed.
+    fn judge_impairment(self, process: ProcessId, impairment: &'a Impairment, is_reply: bool) -> Option<Clue<'a>> {
+        let Impairment { effect, ref fault, began, until, delay, .. } = *impairment;
         let sim = self.sim;
         let rules = sim.failover_rules();
         let overlap = until.min(sim.now()).checked_sub(began.at.max(self.since))?;
         // Without the other faults, the timeout would have had its original length.
         let timeout = rules.timeout + self.shortening();
         let has_crashed = matches!(action_of(fault), Some(Fault::Crash(_) | Fault::Wipe(_)));
-        let (silence, cost, suffices) = match harm {
+        let (silence, cost, suffices) = match effect {
             // A crash closes a connection at once.
-            Harm::Stopped if has_crashed && sim.uses_connections() => (Silence::Stopped(process), self.length(), true),
-            Harm::Stopped => (Silence::Stopped(process), overlap, until - began.at >= timeout),
-            Harm::Cut | Harm::Backoff => (Silence::Cut, overlap, until - began.at >= timeout),
-            Harm::Resent => (Silence::Retransmitted, overlap.min(delay), delay >= timeout),
-            Harm::Delayed if is_reply => {
+            Effect::Stopped if has_crashed && sim.uses_connections() => {
+                (Silence::Stopped(process), self.length(), true)
+            }
+            Effect::Stopped => (Silence::Stopped(process), overlap, until - began.at >= timeout),
+            Effect::Cut | Effect::Backoff => (Silence::Cut, overlap, until - began.at >= timeout),
+            Effect::Resent => (Silence::Retransmitted, overlap.min(delay), delay >= timeout),
+            Effect::Delayed if is_reply => {
                 let is_two_way = matches!(
                     action_of(fault),
                     Some(Fault::ConfigureLink { both: true, .. } | Fault::ChangeSetting(..))
@@ -191,16 +193,18 @@ impl<'a> Wait<'a> {
                 let round_trip = if is_two_way { 2 * delay } else { delay };
                 (Silence::Delayed, overlap.min(round_trip), round_trip >= timeout.min(self.intended_length()))
             }
-            Harm::Delayed => (Silence::Delayed, overlap.min(delay), delay >= timeout),
-            Harm::SlowDisk if process != self.waiter => (Silence::Disk(process), overlap.min(delay), delay >= timeout),
-            Harm::Retimed(_) => (Silence::Late, overlap.min(delay), rules.heartbeat >= rules.timeout),
+            Effect::Delayed => (Silence::Delayed, overlap.min(delay), delay >= timeout),
+            Effect::SlowDisk if process != self.waiter => {
+                (Silence::Disk(process), overlap.min(delay), delay >= timeout)
+            }
+            Effect::Retimed(_) => (Silence::Late, overlap.min(delay), rules.heartbeat >= rules.timeout),
             // A fast waiter or a slow sender stretches the gap between two heartbeats, as the waiter measures it.
-            Harm::Drift(ppm) if (ppm > 0) == (process == self.waiter) => {
+            Effect::Drift(ppm) if (ppm > 0) == (process == self.waiter) => {
                 let rate = MILLION.saturating_add_signed(ppm.into()).max(1);
                 let gap = rules.heartbeat * rate.max(MILLION) / rate.min(MILLION);
                 (Silence::Clock(process), overlap.min(gap - rules.heartbeat), gap >= timeout)
             }
-            Harm::Drift(_) | Harm::SlowDisk => return None,
+            Effect::Drift(_) | Effect::SlowDisk => return None,
         };
         Some(Clue { fault, silence, cost, suffices, is_repaired: until <= sim.now() })
     }
@@ -213,8 +217,8 @@ impl<'a> Wait<'a> {
 
     /// By how much an action has last changed one of the waiter's timers. This assumes that it shortened the timeout.
     fn shortening(self) -> Micros {
-        let own = self.sim.journal().hindrances(self.waiter, self.waiter);
-        own.iter().rfind(|it| matches!(it.harm, Harm::Retimed(_))).map_or(0, |it| it.delay)
+        let own = self.sim.journal().impairments(self.waiter, self.waiter);
+        own.iter().rfind(|it| matches!(it.effect, Effect::Retimed(_))).map_or(0, |it| it.delay)
     }
 }
 

@@ -116,9 +116,9 @@ impl Failover {
         self.stalls.iter().filter(overlaps).any(|stall| stall.ended.is_none() || last_fault <= stall.ended)
     }
 
-    /// Takes back a result that didn't last. The `doubt` that undid it may be the first detection.
-    pub(crate) fn reopen(&mut self, sim: &dyn Simulation, doubt: Option<Detection>) {
-        self.detection = self.detection.or(doubt.filter(|it| it.mark > self.began));
+    /// Takes back a result that didn't last. The `suspicion` that undid it may be the first detection.
+    pub(crate) fn reopen(&mut self, sim: &dyn Simulation, suspicion: Option<Detection>) {
+        self.detection = self.detection.or(suspicion.filter(|it| it.mark > self.began));
         self.win = None;
         self.chosen = None;
         self.ended = None;

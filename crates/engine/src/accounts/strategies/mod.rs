@@ -175,7 +175,7 @@ impl Moment<'_> {
         last.ended.is_some_and(|ended| ended.at >= since.max(self.sim.facts().last_fault_at()))
     }
 
-    /// Whether the loss of the `last` failover's winner goes back to a doubt, `first`, from before that failover ended.
+    /// Whether the loss of the `last` failover's winner goes back to a suspicion, `first`, from before that failover ended.
     fn is_same_race(self, last: &Failover, first: Option<&Reaction>) -> bool {
         last.ended.is_some_and(|ended| ended.at == self.sim.now() || first.is_some_and(|it| it.mark <= ended))
     }

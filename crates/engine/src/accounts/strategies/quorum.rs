@@ -46,12 +46,12 @@ impl Strategy for Quorum {
         let (mut cause, detection) = if let Some(cause) = Self::failure(now, leader) {
             (cause, None)
         } else {
-            let doubters = now.step.process.into_iter().chain(sim.node(leader).connected_nodes().nodes());
-            let first = doubters
+            let suspecting = now.step.process.into_iter().chain(sim.node(leader).connected_nodes().nodes());
+            let first = suspecting
                 .filter(|&node| sim.node(node).is_up() && !follows(sim, node, leader))
-                .find_map(|node| sim.journal().first_doubt_behind(node, tenure_start(sim, leader)));
+                .find_map(|node| sim.journal().first_suspicion_behind(node, tenure_start(sim, leader)));
             if now.is_aftermath(last) && (last.is_recovery() || self.is_outage(sim) && now.is_same_race(last, first)) {
-                Arc::make_mut(last).reopen(sim, first.and_then(|it| it.doubt));
+                Arc::make_mut(last).reopen(sim, first.and_then(|it| it.suspicion));
                 return None;
             }
             deposed(now, leader, first)

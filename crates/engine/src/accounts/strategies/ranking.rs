@@ -2,7 +2,7 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::{self, explain_doubt, separating, tenure_start};
+use crate::accounts::blame::{self, explain_suspicion, separating, tenure_start};
 use crate::accounts::failover::{Failover, Obstacle, OtherWinner, Problem, Silence, Win};
 use crate::sim::journal::{Detection, Means, Reaction};
 use crate::sim::{ProcessId, Role, Simulation};
@@ -29,7 +29,7 @@ impl Strategy for Ranking {
         let stepped_down = leaders.clone().find(|&it| !sim.node(it).is_leader());
         let leader =
             stepped_down.or(leaders.next_back().filter(|&it| now.winner.is_some_and(|winner| winner != it)))?;
-        let first = sim.journal().first_doubt_behind(now.step.process?, tenure_start(sim, leader));
+        let first = sim.journal().first_suspicion_behind(now.step.process?, tenure_start(sim, leader));
         if self.continues(now, last, leader, first) {
             return None;
         }
@@ -122,7 +122,7 @@ impl Ranking {
         let is_straggler = now.winner.is_none() && now.step.delivery.is_some_and(|flight| flight.sent_at <= ended.at);
         // The announcement was still on its way when another node gave up on the previous leader.
         let is_late = |it: &Reaction| {
-            let problem = || explain_doubt(now, leader, it).map(|cause| cause.problem);
+            let problem = || explain_suspicion(now, leader, it).map(|cause| cause.problem);
             it.old_leader != Some(leader)
                 && it.old_leader == last.previous
                 && !matches!(problem(), Some(Problem::Unheard(_, Silence::Cut)))
@@ -130,7 +130,7 @@ impl Ranking {
         let reopens = is_straggler && last.is_reunion()
             || now.is_aftermath(last) && (last.is_recovery() || first.is_some_and(is_late));
         if reopens {
-            Arc::make_mut(last).reopen(sim, first.and_then(|it| it.doubt));
+            Arc::make_mut(last).reopen(sim, first.and_then(|it| it.suspicion));
         }
         reopens
     }

@@ -37,7 +37,7 @@ impl LossDetector {
         !matches!(self.state, State::Elected | State::Led)
     }
 
-    /// The detection that fires the trigger in this step. An earlier doubt about a healthy leader fires once it deposes that leader.
+    /// The detection that fires the trigger in this step. An earlier suspicion about a healthy leader fires once it deposes that leader.
     pub fn update(&mut self, sim: &dyn Simulation, step: &Step, winner: Option<ProcessId>) -> Option<Detection> {
         let seen = sim.journal().latest_detection().filter(|it| it.mark == Mark::now(sim));
         let mut fired = if self.awaits_winner() { None } else { self.watch(sim, step, seen, winner) };
@@ -72,7 +72,7 @@ impl LossDetector {
         fired
     }
 
-    /// Checks whether the step has lost a leader. If that node was healthy, returns the doubt that deposed it.
+    /// Checks whether the step has lost a leader. If that node was healthy, returns the suspicion that deposed it.
     fn watch(
         &mut self,
         sim: &dyn Simulation,
@@ -118,14 +118,14 @@ impl LossDetector {
             .into_iter()
             .chain(sim.topology().nodes())
             .filter(|&it| sim.node(it).is_up() && sim.node(it).known_leader() != Some(leader));
-        let first = nodes.find_map(|node| sim.journal().first_doubt_behind(node, elected_at))?;
-        let mut breaks = sim.journal().all_hindrances().filter(|&(from, _, it)| from == first.node && it.is_break());
+        let first = nodes.find_map(|node| sim.journal().first_suspicion_behind(node, elected_at))?;
+        let mut breaks = sim.journal().all_impairments().filter(|&(from, _, it)| from == first.node && it.is_break());
         let has_returned = breaks.any(|(.., it)| it.repair.is_some() && it.until > first.mark.at);
         let is_same_race = first.mark.at <= self.regained_at
             || is_ranked(sim)
                 && (first.old_leader != Some(leader) || winner.is_some_and(|it| sim.network().is_blocked(leader, it)));
         let is_news = resumed.map_or(!is_aftermath || !is_same_race, |state| state == State::Unnoticed);
-        (if has_returned { seen } else { first.doubt }).filter(|_| is_news)
+        (if has_returned { seen } else { first.suspicion }).filter(|_| is_news)
     }
 
     fn is_first(&self, sim: &dyn Simulation, detection: Detection) -> bool {

@@ -1,11 +1,11 @@
 //! Attributes each lost or late message and each slow disk write to the action that changed the network or the disk.
 
-use super::{Culprit, Harm, Loss, append};
+use super::{Culprit, Effect, Loss, append};
 use crate::sim::{FIRST_STORE_KIND, Flight, Kernel, MessageRef, Micros, NetworkConfig, ProcessId};
 
-/// A configuration that does harm only once a message or a write meets it.
+/// A setting that has an effect only once a message or a write meets it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(in crate::sim) enum Dial {
+pub(in crate::sim) enum ConfigKey {
     Link(ProcessId, ProcessId),
     Disk(ProcessId),
     /// The network setting with this key.
@@ -13,28 +13,28 @@ pub(in crate::sim) enum Dial {
 }
 
 impl Kernel {
-    pub(in crate::sim) fn journal_dial(&mut self, dial: Dial) {
+    pub(in crate::sim) fn journal_config_change(&mut self, key: ConfigKey) {
         if !self.history.is_enabled() {
             return;
         }
-        self.facts.journal.dials.insert(dial, self.current_action());
+        self.facts.journal.configured_by.insert(key, self.current_action());
         // Each lasting delay ends with its messages in flight. If it still applies, the next message renews it.
-        for list in self.facts.journal.hindrances.values_mut() {
-            for hindrance in list.iter_mut().filter(|it| it.harm == Harm::Delayed && it.until == Micros::MAX) {
-                hindrance.until = self.now + hindrance.delay;
+        for list in self.facts.journal.impairments.values_mut() {
+            for impairment in list.iter_mut().filter(|it| it.effect == Effect::Delayed && it.until == Micros::MAX) {
+                impairment.until = self.now + impairment.delay;
             }
         }
         self.network.forget_journaled_transits();
     }
 
     /// The action that set the override `own` if there is one, and otherwise the network's setting.
-    fn turned_by(&self, own: Option<Dial>, network_key: u8) -> Culprit {
-        self.facts.journal.dials.get(&own.unwrap_or(Dial::Network(network_key)))?.clone()
+    fn set_by(&self, own: Option<ConfigKey>, network_key: u8) -> Culprit {
+        self.facts.journal.configured_by.get(&own.unwrap_or(ConfigKey::Network(network_key)))?.clone()
     }
 
     fn cause_of_packet_loss(&self, from: ProcessId, to: ProcessId) -> Culprit {
-        self.turned_by(
-            self.network.link(from, to).overrides.loss.map(|_| Dial::Link(from, to)),
+        self.set_by(
+            self.network.link(from, to).overrides.loss.map(|_| ConfigKey::Link(from, to)),
             NetworkConfig::LOSS_KEY,
         )
     }
@@ -60,7 +60,7 @@ impl Kernel {
     /// Whether an action may have made a message late. This keeps `journal_transit` out of healthy runs.
     #[inline]
     pub(in crate::sim) fn has_slowdowns(&self) -> bool {
-        self.history.is_enabled() && !(self.facts.journal.dials.is_empty() && self.delay_filters.is_empty())
+        self.history.is_enabled() && !(self.facts.journal.configured_by.is_empty() && self.delay_filters.is_empty())
     }
 
     /// Records what delays the message at `index` in `flights`, which has just left.
@@ -71,19 +71,19 @@ impl Kernel {
         let mut transit = arrives_at - self.now;
         if let Some(filter) = self.delay_filter_for(&message).cloned() {
             transit = transit.saturating_sub(filter.delay);
-            self.hinder(link, Harm::Delayed, filter.action, filter.delay, arrives_at);
+            self.impair(link, Effect::Delayed, filter.action, filter.delay, arrives_at);
         }
         let (_, longest) = self.network.latency(from, to);
         if transit > longest && self.network.config.tail_probability > 0 {
-            if let fault @ Some(_) = self.turned_by(None, NetworkConfig::TAIL_KEY) {
-                self.hinder(link, Harm::Delayed, fault, transit - longest, arrives_at);
+            if let fault @ Some(_) = self.set_by(None, NetworkConfig::TAIL_KEY) {
+                self.impair(link, Effect::Delayed, fault, transit - longest, arrives_at);
             }
         } else if transit.min(longest) > self.usual_latency.max(self.network.link(from, to).journaled_transit) {
             let transit = transit.min(longest);
             self.network.link_mut(from, to).journaled_transit = transit;
-            let own = self.network.link(from, to).overrides.latency.map(|_| Dial::Link(from, to));
-            if let fault @ Some(_) = self.turned_by(own, NetworkConfig::LATENCY_KEY) {
-                self.hinder(link, Harm::Delayed, fault, transit - self.usual_latency, Micros::MAX);
+            let own = self.network.link(from, to).overrides.latency.map(|_| ConfigKey::Link(from, to));
+            if let fault @ Some(_) = self.set_by(own, NetworkConfig::LATENCY_KEY) {
+                self.impair(link, Effect::Delayed, fault, transit - self.usual_latency, Micros::MAX);
             }
         }
     }
@@ -92,20 +92,21 @@ impl Kernel {
     #[inline(never)]
     pub(in crate::sim) fn journal_resend(&mut self, from: ProcessId, to: ProcessId, delay: Micros, until: Micros) {
         if self.network.is_blocked(from, to) {
-            let both_ways = [(from, to), (to, from)].into_iter().flat_map(|(a, b)| self.facts.journal.hindrances(a, b));
-            let cut = both_ways.filter(|it| it.harm == Harm::Cut).rev().max_by_key(|it| it.until);
-            return self.hinder((from, to), Harm::Backoff, cut.and_then(|it| it.fault.clone()), delay, until);
+            let both_ways =
+                [(from, to), (to, from)].into_iter().flat_map(|(a, b)| self.facts.journal.impairments(a, b));
+            let cut = both_ways.filter(|it| it.effect == Effect::Cut).rev().max_by_key(|it| it.until);
+            return self.impair((from, to), Effect::Backoff, cut.and_then(|it| it.fault.clone()), delay, until);
         }
         let loses_acks = self.network.config.tcp && self.network.drops_everything(to, from);
         let fault = if loses_acks { self.cause_of_packet_loss(to, from) } else { self.cause_of_packet_loss(from, to) };
-        self.hinder((from, to), Harm::Resent, fault, delay, until);
+        self.impair((from, to), Effect::Resent, fault, delay, until);
     }
 
     pub(in crate::sim) fn journal_disk_write(&mut self, slot: usize, latency: Micros) {
         let process = self.topology.process_at(slot);
-        let own = (self.runtimes[slot].disk != Default::default()).then_some(Dial::Disk(process));
-        if let fault @ Some(_) = self.turned_by(own, NetworkConfig::DISK_KEY) {
-            self.hinder((process, process), Harm::SlowDisk, fault, latency, self.now + latency);
+        let own = (self.runtimes[slot].disk != Default::default()).then_some(ConfigKey::Disk(process));
+        if let fault @ Some(_) = self.set_by(own, NetworkConfig::DISK_KEY) {
+            self.impair((process, process), Effect::SlowDisk, fault, latency, self.now + latency);
         }
     }
 }

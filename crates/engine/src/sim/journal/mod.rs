@@ -1,18 +1,18 @@
 //! The evidence from which a run is explained. The simulator records each cause where it acts, and blames no fault for a failover.
 //!
-//! - A [`Hindrance`] or a [`Loss`] says what an action did to a process or to its messages.
+//! - An [`Impairment`] or a [`Loss`] says what an action did to a process or to its messages.
 //! - A [`Reaction`] says how a node changed its role, and what prompted that.
 //!
 //! The journal rewinds with the run, and stays empty in a run without a history.
 
 mod detection;
-mod hindrances;
+mod impairments;
 mod interference;
 mod reactions;
 
 pub use detection::{Detection, FailoverRules, Means};
-pub use hindrances::{Harm, Hindrance, Loss};
-pub(in crate::sim) use interference::Dial;
+pub use impairments::{Effect, Impairment, Loss};
+pub(in crate::sim) use interference::ConfigKey;
 pub use reactions::Reaction;
 
 use super::{Action, EventId, Kernel, Micros, ProcessId, Simulation, Term};
@@ -53,11 +53,11 @@ pub type Culprit = Option<Arc<InjectedFault>>;
 pub struct Journal {
     /// The latest action, unless it failed.
     pub(in crate::sim) action: Culprit,
-    hindrances: BTreeMap<(ProcessId, ProcessId), Vec<Hindrance>>,
+    impairments: BTreeMap<(ProcessId, ProcessId), Vec<Impairment>>,
     losses: VecDeque<Loss>,
     reactions: VecDeque<Reaction>,
-    /// The action that last turned each dial.
-    dials: BTreeMap<Dial, Culprit>,
+    /// The action that last changed each setting.
+    configured_by: BTreeMap<ConfigKey, Culprit>,
     detection: Option<Detection>,
     /// The leader on the service's record.
     holder: Option<(ProcessId, Term)>,

@@ -15,7 +15,7 @@ pub struct Reaction {
     /// Whether it now leads, follows a leader or is down.
     pub is_settled: bool,
     /// What made it leave its leader or campaign, if it did either.
-    pub doubt: Option<Detection>,
+    pub suspicion: Option<Detection>,
     /// The sender of the message that it handled, and when that message was sent.
     pub prompt: Option<(ProcessId, Mark)>,
     /// The action that it obeyed.
@@ -38,22 +38,23 @@ impl Journal {
         self.holder
     }
 
-    /// The doubt that began the latest spell without a leader that `node` had by the step `by`. A candidate that keeps
-    /// timing out has many, and only the first says why it left its leader. Doubts from before the time `since`, or about
-    /// another leader, are skipped. If that leaves none, this is the spell's newest doubt.
-    pub fn first_doubt(&self, node: ProcessId, by: Mark, since: Micros) -> Option<&Reaction> {
+    /// The suspicion that began the latest spell without a leader that `node` had by the step `by`. A candidate that keeps
+    /// timing out has many, and only the first says why it left its leader. Suspicions from before the time `since`, or about
+    /// another leader, are skipped. If that leaves none, this is the spell's newest suspicion.
+    pub fn first_suspicion(&self, node: ProcessId, by: Mark, since: Micros) -> Option<&Reaction> {
         let mut own = self.reactions().rev().filter(|it| it.node == node && it.mark <= by);
         let last = own.next().filter(|it| !it.is_settled || it.mark.at > since)?;
-        let mut doubts = [last].into_iter().chain(own.take_while(|it| !it.is_settled)).filter(|it| it.doubt.is_some());
-        let newest = doubts.next()?;
-        doubts.take_while(|it| it.mark.at > since && it.old_leader == newest.old_leader).last().or(Some(newest))
+        let mut suspicions =
+            [last].into_iter().chain(own.take_while(|it| !it.is_settled)).filter(|it| it.suspicion.is_some());
+        let newest = suspicions.next()?;
+        suspicions.take_while(|it| it.mark.at > since && it.old_leader == newest.old_leader).last().or(Some(newest))
     }
 
-    /// Follows the latest reaction of `node` back, from message to message, to the node that doubted of its own accord.
-    pub fn first_doubt_behind(&self, node: ProcessId, since: Micros) -> Option<&Reaction> {
-        let prompter = |it: &&Reaction| it.prompt.and_then(|(sender, sent)| self.first_doubt(sender, sent, since));
+    /// Follows the latest reaction of `node` back, from message to message, to the node that suspected the leader of its own accord.
+    pub fn first_suspicion_behind(&self, node: ProcessId, since: Micros) -> Option<&Reaction> {
+        let prompter = |it: &&Reaction| it.prompt.and_then(|(sender, sent)| self.first_suspicion(sender, sent, since));
         let latest = self.reactions().rfind(|it| it.node == node)?;
-        std::iter::successors(self.first_doubt(node, latest.mark, since), prompter).last()
+        std::iter::successors(self.first_suspicion(node, latest.mark, since), prompter).last()
     }
 
     /// Records the step of a `node` that was in the state `before`.
@@ -68,8 +69,8 @@ impl Journal {
         let after = sim.node(node).role_state();
         let leaves = before.leader.is_some() && after.leader != before.leader;
         let campaigns = after.role != Role::Follower && (before.role == Role::Follower || step.asks_for_votes(sim));
-        let doubts = sim.node(node).is_up() && (step_down.is_some() || !sim.has_service() && (leaves || campaigns));
-        if !doubts && before == after {
+        let suspects = sim.node(node).is_up() && (step_down.is_some() || !sim.has_service() && (leaves || campaigns));
+        if !suspects && before == after {
             return;
         }
         let mark = Mark::now(sim);
@@ -77,17 +78,17 @@ impl Journal {
             let is_expiry = matches!(it.action.fault, Fault::Expire(_)) && it.action.target == Some(node);
             it.mark == mark || is_expiry && it.mark.at == mark.at && step.timer().is_some()
         });
-        let means = doubts.then(|| find_means(sim, step, before, step_down, order.is_some()));
-        let doubt = means.map(|means| Detection::new(sim, step, node, means));
+        let means = suspects.then(|| find_means(sim, step, before, step_down, order.is_some()));
+        let suspicion = means.map(|means| Detection::new(sim, step, node, means));
         // A follower that accepts another leader has noticed nothing itself.
-        if doubts && (step_down.is_some() || after.role != Role::Follower || after.leader.is_none()) {
-            self.detection = doubt;
+        if suspects && (step_down.is_some() || after.role != Role::Follower || after.leader.is_none()) {
+            self.detection = suspicion;
         }
         let has_leader = after.role == Role::Leader || after.role == Role::Follower && after.leader.is_some();
         let is_settled = has_leader || sim.node(node).is_down();
         let old_leader = before.leader.or(sim.facts().last_elected());
         let prompt = step.delivery.map(|it| (it.message.from, Mark { at: it.sent_at, event: it.sent_event }));
-        append(&mut self.reactions, Reaction { mark, node, old_leader, is_settled, doubt, prompt, order });
+        append(&mut self.reactions, Reaction { mark, node, old_leader, is_settled, suspicion, prompt, order });
     }
 
     /// Records the end of a lease or a session.

@@ -1,7 +1,7 @@
 //! Closes connections, and reports that to the protocols that watch them.
 
 use super::World;
-use crate::sim::journal::Harm;
+use crate::sim::journal::Effect;
 use crate::sim::protocol::{LinkChange, Protocol, ProtocolSettings, Transport};
 use crate::sim::{FlightState, LossReason, ProcessId};
 
@@ -14,8 +14,8 @@ impl<P: Protocol> World<P> {
     /// Loses a connection's stalled messages in both directions and, with `incoming`, those on their way to `me`.
     pub(super) fn discard_messages(&mut self, me: ProcessId, peer: ProcessId, incoming: bool) {
         self.kernel.network.cancel_backoff(me, peer);
-        self.kernel.set_harm((me, peer), Harm::Backoff, false);
-        self.kernel.set_harm((peer, me), Harm::Backoff, false);
+        self.kernel.set_impaired((me, peer), Effect::Backoff, false);
+        self.kernel.set_impaired((peer, me), Effect::Backoff, false);
         for index in 0..self.kernel.flights.len() {
             let flight = &self.kernel.flights[index];
             let route = (flight.message.from, flight.message.to);

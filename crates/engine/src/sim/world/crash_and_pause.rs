@@ -2,7 +2,7 @@
 
 use super::World;
 use crate::sim::event_queue::QueueItem;
-use crate::sim::journal::Harm;
+use crate::sim::journal::Effect;
 use crate::sim::protocol::{LinkChange, Protocol};
 use crate::sim::{Effects, EventKind, FlightState, InvariantChecker, LossReason, ResumeOrder, Simulation, Status};
 
@@ -26,7 +26,7 @@ impl<P: Protocol> World<P> {
             self.kernel.begin_action(process, EventKind::Started { incarnation });
         } else {
             self.kernel.record(process, EventKind::Started { incarnation });
-            self.kernel.set_harm((process, process), Harm::Stopped, false);
+            self.kernel.set_impaired((process, process), Effect::Stopped, false);
         }
         if self.kernel.network.config.tcp {
             // The peers' backlogs belong to connections that the new process doesn't have.
@@ -159,7 +159,7 @@ impl<P: Protocol> World<P> {
 
     fn set_status(&mut self, slot: usize, status: Status) {
         let process = self.kernel.topology.process_at(slot);
-        self.kernel.set_harm((process, process), Harm::Stopped, status != Status::Up);
+        self.kernel.set_impaired((process, process), Effect::Stopped, status != Status::Up);
         self.kernel.statuses[slot] = status;
         self.kernel.runtimes[slot].is_agent_frozen = false;
         if status != Status::Up {

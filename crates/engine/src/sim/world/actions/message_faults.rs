@@ -1,7 +1,7 @@
 //! Drops, duplicates, delays or immediately delivers messages in flight.
 
 use super::ActionResult;
-use crate::sim::journal::Harm;
+use crate::sim::journal::Effect;
 use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
 use crate::sim::world::World;
@@ -143,7 +143,7 @@ impl<P: Protocol> World<P> {
         self.kernel.note_latency(&flight.message, at - flight.sent_at);
         if at > flight.arrives_at {
             let link = (flight.message.from, flight.message.to);
-            self.kernel.hinder(link, Harm::Delayed, self.kernel.current_action(), at - flight.arrives_at, at);
+            self.kernel.impair(link, Effect::Delayed, self.kernel.current_action(), at - flight.arrives_at, at);
         }
         if flight.transport == Transport::Datagram {
             return self.kernel.reschedule(index, at);

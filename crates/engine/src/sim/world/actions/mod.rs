@@ -7,7 +7,7 @@ mod service_members;
 mod settings;
 
 use super::World;
-use crate::sim::journal::{Dial, Harm, InjectedFault, Mark};
+use crate::sim::journal::{ConfigKey, Effect, InjectedFault, Mark};
 use crate::sim::protocol::Protocol;
 use crate::sim::{
     Action, AdminCommand, EventKind, Fault, Initiator, InvariantChecker, MembershipChange, NodeSet, ProcessId, Reason,
@@ -101,7 +101,7 @@ impl<P: Protocol> World<P> {
             Fault::ConfigureLink { from, to, both, config } => {
                 for (from, to) in self.resolve_links(from, to, both)? {
                     self.kernel.network.link_mut(from, to).overrides = config;
-                    self.kernel.journal_dial(Dial::Link(from, to));
+                    self.kernel.journal_config_change(ConfigKey::Link(from, to));
                 }
                 self.kernel.changes.network = true;
                 Ok(())
@@ -131,16 +131,16 @@ impl<P: Protocol> World<P> {
             Fault::Drift(target, drift_ppm) => {
                 let slot = self.process_slot(target)?;
                 let process = self.resolve(target)?;
-                self.kernel.set_harm((process, process), Harm::Drift(self.kernel.drift(slot)), false);
+                self.kernel.set_impaired((process, process), Effect::Drift(self.kernel.drift(slot)), false);
                 self.kernel.set_drift(slot, drift_ppm);
-                self.kernel.set_harm((process, process), Harm::Drift(self.kernel.drift(slot)), drift_ppm != 0);
+                self.kernel.set_impaired((process, process), Effect::Drift(self.kernel.drift(slot)), drift_ppm != 0);
                 self.kernel.changes.slots |= 1 << slot;
                 Ok(())
             }
             Fault::SlowDisk(target, disk) => {
                 let slot = self.process_slot(target)?;
                 self.kernel.runtimes[slot].disk = disk;
-                self.kernel.journal_dial(Dial::Disk(self.resolve(target)?));
+                self.kernel.journal_config_change(ConfigKey::Disk(self.resolve(target)?));
                 self.kernel.changes.slots |= 1 << slot;
                 Ok(())
             }

@@ -2,7 +2,7 @@
 
 use super::service_members::side_of;
 use super::{ActionResult, NO_SUCH_TARGET};
-use crate::sim::journal::Harm;
+use crate::sim::journal::Effect;
 use crate::sim::protocol::Protocol;
 use crate::sim::world::World;
 use crate::sim::{ProcessId, Reason, Target};
@@ -14,7 +14,7 @@ impl<P: Protocol> World<P> {
         if from == to {
             return;
         }
-        self.kernel.set_harm((from, to), Harm::Cut, cut);
+        self.kernel.set_impaired((from, to), Effect::Cut, cut);
         if !self.kernel.network.set_cut(from, to, cut) {
             return;
         }

@@ -1,7 +1,7 @@
 //! Changes settings during a run.
 
 use super::ActionResult;
-use crate::sim::journal::{Dial, Harm};
+use crate::sim::journal::{ConfigKey, Effect};
 use crate::sim::protocol::{Protocol, ProtocolSettings};
 use crate::sim::world::World;
 use crate::sim::{
@@ -30,7 +30,7 @@ impl<P: Protocol> World<P> {
         match scope {
             SettingScope::Network => {
                 self.kernel.network.config.set(key, value);
-                self.kernel.journal_dial(Dial::Network(key));
+                self.kernel.journal_config_change(ConfigKey::Network(key));
             }
             SettingScope::Pauses => {
                 self.kernel.pauses.set(key, value);
@@ -70,8 +70,8 @@ impl<P: Protocol> World<P> {
         {
             let process = self.kernel.topology.process_at(slot);
             let action = self.kernel.current_action();
-            self.kernel.set_harm((process, process), Harm::Retimed(key), false);
-            self.kernel.hinder((process, process), Harm::Retimed(key), action, old.abs_diff(new), Micros::MAX);
+            self.kernel.set_impaired((process, process), Effect::Retimed(key), false);
+            self.kernel.impair((process, process), Effect::Retimed(key), action, old.abs_diff(new), Micros::MAX);
         }
         set(&mut self.settings[slot], key, value);
         self.record_disabled_rules(slot);

@@ -5,7 +5,7 @@ use super::{Blame, Faults, Wait, repairs_since};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem};
 use crate::sim::facts::StepDownCause;
-use crate::sim::journal::{Hindrance, Means, Reaction};
+use crate::sim::journal::{Impairment, Means, Reaction};
 use crate::sim::network::message::Shape;
 use crate::sim::{Fault, Micros, ProcessId, Simulation};
 
@@ -15,17 +15,17 @@ pub fn tenure_start(sim: &dyn Simulation, leader: ProcessId) -> Micros {
 }
 
 /// Why the node of the reaction `first` began its spell without a leader.
-pub fn explain_doubt(now: Moment, leader: ProcessId, first: &Reaction) -> Option<Cause> {
+pub fn explain_suspicion(now: Moment, leader: ProcessId, first: &Reaction) -> Option<Cause> {
     let sim = now.sim;
-    let doubt = first.doubt?;
+    let suspicion = first.suspicion?;
     let node = first.node;
     let elected_at = tenure_start(sim, leader);
-    let wait = Wait::before(sim, doubt);
+    let wait = Wait::before(sim, suspicion);
     let blame_since = |since| (now.rules.explain_timeout)(Wait { since, ..wait }, leader);
     // The next heartbeat reassures a node that was merely told to forget its leader.
     let has_forgotten = first.order.as_ref().is_some_and(|it| matches!(it.action.fault, Fault::ForgetLeader(_)));
     let is_unreassured = has_forgotten && blame_since(first.mark.at).is_some();
-    let (problem, mut faults) = match doubt.means {
+    let (problem, mut faults) = match suspicion.means {
         Means::SteppedDown(StepDownCause::Ordered) if node == leader => (Problem::Handover, Faults::default()),
         Means::SteppedDown(cause) if node == leader => (Problem::SteppedDown(cause), Faults::default()),
         Means::Ordered if first.mark.at > elected_at && !is_unreassured => (Problem::Forced(node), Faults::default()),
@@ -77,10 +77,10 @@ fn awaited_repairs(sim: &dyn Simulation, leader: ProcessId, first: &Reaction, fa
     let delivery = sim.kernel().facts.step.delivery;
     let has_rebuffed = delivery
         .is_some_and(|it| (it.message.from, it.message.to) == (first.node, leader) && it.shape != Shape::Request);
-    let kept_away = |it: &&Hindrance| {
+    let kept_away = |it: &&Impairment| {
         let is_total = |fault: &Fault| !matches!(fault, Fault::CutLink { .. }) || has_rebuffed;
         it.is_break() && it.fault.as_ref().is_some_and(|fault| faults.contains(fault) && is_total(&fault.action.fault))
     };
-    let own = sim.journal().all_hindrances().filter(|&(from, to, _)| from == first.node || to == first.node);
+    let own = sim.journal().all_impairments().filter(|&(from, to, _)| from == first.node || to == first.node);
     Faults::of(own.map(|(.., it)| it).filter(kept_away).flat_map(|it| &it.repair))
 }

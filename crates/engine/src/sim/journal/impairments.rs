@@ -3,11 +3,11 @@
 use super::{Culprit, Journal, Mark};
 use crate::sim::{Flight, Kernel, Micros, ProcessId};
 
-/// Past this many on one link, the oldest hindrance that has ended is forgotten.
-const MAX_HINDRANCES: usize = 16;
+/// Past this many on one link, the oldest impairment that has ended is forgotten.
+const MAX_IMPAIRMENTS: usize = 16;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Harm {
+pub enum Effect {
     /// The process is down or paused.
     Stopped,
     Cut,
@@ -25,10 +25,10 @@ pub enum Harm {
     Retimed(u8),
 }
 
-/// One action's harm to one link or process.
+/// One action's effect on one link or process.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Hindrance {
-    pub harm: Harm,
+pub struct Impairment {
+    pub effect: Effect,
     pub fault: Culprit,
     pub began: Mark,
     /// When it was repaired, or when the last message or write that it delayed is through. `Micros::MAX` while it lasts.
@@ -38,10 +38,10 @@ pub struct Hindrance {
     pub repair: Culprit,
 }
 
-impl Hindrance {
+impl Impairment {
     /// Whether it lets nothing through.
     pub fn is_break(&self) -> bool {
-        matches!(self.harm, Harm::Stopped | Harm::Cut | Harm::Backoff)
+        matches!(self.effect, Effect::Stopped | Effect::Cut | Effect::Backoff)
     }
 }
 
@@ -55,14 +55,14 @@ pub struct Loss {
 }
 
 impl Journal {
-    /// The hindrances on one link, oldest first.
-    pub fn hindrances(&self, from: ProcessId, to: ProcessId) -> &[Hindrance] {
-        self.hindrances.get(&(from, to)).map_or(&[], Vec::as_slice)
+    /// The impairments on one link, oldest first.
+    pub fn impairments(&self, from: ProcessId, to: ProcessId) -> &[Impairment] {
+        self.impairments.get(&(from, to)).map_or(&[], Vec::as_slice)
     }
 
-    /// Every hindrance, with the ends of its link.
-    pub fn all_hindrances(&self) -> impl Iterator<Item = (ProcessId, ProcessId, &Hindrance)> {
-        self.hindrances.iter().flat_map(|(&(from, to), list)| list.iter().map(move |it| (from, to, it)))
+    /// Every impairment, with the ends of its link.
+    pub fn all_impairments(&self) -> impl Iterator<Item = (ProcessId, ProcessId, &Impairment)> {
+        self.impairments.iter().flat_map(|(&(from, to), list)| list.iter().map(move |it| (from, to, it)))
     }
 
     /// The latest losses, oldest first.
@@ -72,11 +72,11 @@ impl Journal {
 }
 
 impl Kernel {
-    /// Records a hindrance, or extends the one that the same fault has already caused.
-    pub(in crate::sim) fn hinder(
+    /// Records an impairment, or extends the one that the same fault has already caused.
+    pub(in crate::sim) fn impair(
         &mut self,
         link: (ProcessId, ProcessId),
-        harm: Harm,
+        effect: Effect,
         fault: Culprit,
         delay: Micros,
         until: Micros,
@@ -85,37 +85,38 @@ impl Kernel {
             return;
         }
         let began = self.mark();
-        let list = self.facts.journal.hindrances.entry(link).or_default();
-        let continues =
-            |it: &&mut Hindrance| it.harm == harm && it.fault == fault && (fault.is_some() || it.until >= began.at);
+        let list = self.facts.journal.impairments.entry(link).or_default();
+        let continues = |it: &&mut Impairment| {
+            it.effect == effect && it.fault == fault && (fault.is_some() || it.until >= began.at)
+        };
         if let Some(known) = list.iter_mut().rfind(continues) {
             known.until = known.until.max(until);
             known.delay = known.delay.max(delay);
             return;
         }
-        if list.len() >= MAX_HINDRANCES {
+        if list.len() >= MAX_IMPAIRMENTS {
             let ended = list.iter().position(|it| it.until <= began.at);
-            if let Some(dispensable) = ended.or(list.iter().rposition(|it| it.harm == harm)) {
+            if let Some(dispensable) = ended.or(list.iter().rposition(|it| it.effect == effect)) {
                 list.remove(dispensable);
             }
         }
-        list.push(Hindrance { harm, fault, began, until, delay, repair: None });
+        list.push(Impairment { effect, fault, began, until, delay, repair: None });
     }
 
-    /// Records that the current step begins a harm that lasts, or repairs it.
+    /// Records that the current step begins an impairment that lasts, or repairs it.
     #[inline]
-    pub(in crate::sim) fn set_harm(&mut self, link: (ProcessId, ProcessId), harm: Harm, begins: bool) {
+    pub(in crate::sim) fn set_impaired(&mut self, link: (ProcessId, ProcessId), effect: Effect, begins: bool) {
         if !self.history.is_enabled() {
             return;
         }
         let action = self.current_action();
         if begins {
-            return self.hinder(link, harm, action, 0, Micros::MAX);
+            return self.impair(link, effect, action, 0, Micros::MAX);
         }
-        let list = self.facts.journal.hindrances.get_mut(&link).into_iter().flatten();
-        for hindrance in list.filter(|it| it.harm == harm && it.until > self.now) {
-            hindrance.until = self.now;
-            hindrance.repair = action.clone().filter(|_| harm != Harm::Backoff);
+        let list = self.facts.journal.impairments.get_mut(&link).into_iter().flatten();
+        for impairment in list.filter(|it| it.effect == effect && it.until > self.now) {
+            impairment.until = self.now;
+            impairment.repair = action.clone().filter(|_| effect != Effect::Backoff);
         }
     }
 }
