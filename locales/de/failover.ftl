@@ -26,11 +26,31 @@ failover-rows = Der Failover, Schritt für Schritt
 failover-show-all = Alle Schritte
 failover-show-less = Weniger
 failover-details = Details
-failover-outcome = { $node } übernahm nach { $time }
-failover-outcome-first = { $node } wurde nach { $time } der erste Leader
-failover-outcome-again = { $node } führt nach { $time } wieder
-failover-outcome-recovered = { $node } ist nach { $time } zurück
-failover-outcome-reunited = { $node } setzte sich nach { $time } durch
+failover-after = nach { $time }
+failover-after-origin = { $time } nach { $origin }
+failover-origin =
+    { $id ->
+        [only] dem Fehler
+        [failover] dem vorigen Failover
+        [crash] dem Absturz
+        [pause] dem Anhalten
+        [isolate] der Isolierung
+        [partition] der Partition
+        [cut] der Trennung
+        [link] der Änderung der Verbindung
+        [drop] dem Verwerfen
+        [heal] der Reparatur
+        [mend] der Reparatur
+        [rejoin] der Reparatur
+        [restart] dem Neustart
+       *[other] der letzten Aktion
+    }
+# $after is one of the two phrases above.
+failover-outcome = { $node } übernahm { $after }
+failover-outcome-first = { $node } wurde { $after } der erste Leader
+failover-outcome-again = { $node } führt { $after } wieder
+failover-outcome-recovered = { $node } ist { $after } zurück
+failover-outcome-reunited = { $node } setzte sich { $after } durch
 failover-outcome-at-once = { $node } übernahm sofort
 
 ## What broke
@@ -72,20 +92,20 @@ failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Sti
 failover-problem-cut-off = Die Heartbeats von { $leader } erreichten { $nodes } nicht mehr.
 failover-problem-no-service =
     { $service ->
-        [queue] { $leader } erreichte ZooKeeper nicht mehr.
-        [partition] { $leader } erreichte den Controller nicht mehr.
+        [queue] { $leader } verlor den Kontakt zu ZooKeeper.
+        [partition] { $leader } verlor den Kontakt zum Controller.
         [database] { $leader } konnte den Leader-Key nicht mehr erneuern.
        *[lock] { $leader } konnte seine Lease nicht mehr erneuern.
     }
 failover-problem-rival = Die Leader { $leader } und { $rival } kamen in Kontakt.
+failover-problem-former-rival = { $rival } führte nicht mehr, aber seine alten Nachrichten erreichten { $leader } noch.
 failover-problem-handover = Nichts fiel aus: Es war eine geplante Übergabe.
 failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung von { $leader }.
 failover-problem-forced = { $leader } war gesund, aber das löste eine Wahl aus.
 failover-problem-joined = { $leader } war gesund, aber { $node } forderte ihn heraus.
 failover-problem-returned = { $node } hatte inzwischen einen Timeout und forderte { $leader } nach der Rückkehr heraus.
-# $why is one of the silences below.
-failover-problem-unheard = { $node } hörte nicht rechtzeitig von { $leader }, denn { $why }.
-failover-problem-unanswered = { $leader } bekam nicht rechtzeitig Antwort, denn { $why }.
+failover-problem-unheard = { $node } hörte nicht rechtzeitig von { $leader }
+failover-problem-unanswered = { $leader } bekam nicht rechtzeitig Antwort
 failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
 failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
 failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
@@ -94,6 +114,8 @@ failover-gave-up =
         [database] Er begann { $time } später, sich selbst herabzustufen.
        *[other] Er trat { $time } später von selbst zurück.
     }
+# $why is one of the silences below.
+failover-because = { $clause }, denn { $why }.
 failover-silence-cut = eine Verbindung war getrennt
 failover-silence-stopped = { $node } lief nicht
 failover-silence-lost =
@@ -109,13 +131,13 @@ failover-silence-clock = die Uhr von { $node } ging falsch
 
 ## Who noticed
 
-failover-noticed = { $node } bemerkte es nach { $time }
+failover-noticed = { $node } bemerkte es { $after }
 failover-noticed-silence = Timeout bei { $node } nach { $time } Stille
 failover-went-first = { $node } begann nach { $time }
 failover-reacted = { $node } reagierte zuerst
 failover-continued = { $node } setzte die vorige Wahl fort
 failover-acted = { $node } wartete auf keinen Timeout
-failover-means-first-timeout = Sein Timer lief ab, bevor er von einem Leader hörte.
+failover-means-first-timeout = Sein Timer lief ab, während er keinen Leader hatte.
 failover-means-timeout =
     { $has_connection ->
         [true] Die Verbindung blieb offen, aber still, bis sein Timer ablief.
@@ -140,19 +162,16 @@ failover-means-old-session =
         [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
        *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
     }
-failover-means-lapsed = { $node } zählte { $timeout } herunter und wartete dann auf seine nächste Abfrage.
+failover-means-lapsed = { $node } zählte auf seiner eigenen Uhr { $timeout } herunter und wartete dann auf seine nächste Abfrage.
 failover-countdown =
     { $service ->
-        [lock] Die letzte Erneuerung
+        [lock] Die letzte Änderung der Lease
         [database] Die letzte Erneuerung
        *[other] Der letzte Heartbeat
     } { $is_earlier ->
         [true] kam { $time } vor
        *[false] erreichte { $node } erst { $time } nach
-    } { $is_last ->
-        [true] der letzten dieser Aktionen
-       *[false] dem Fehler
-    }.
+    } { $origin }.
 failover-countdown-restarted = die Frist begann nach { $time } neu
 failover-means-vacant =
     { $service ->

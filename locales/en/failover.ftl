@@ -26,11 +26,31 @@ failover-rows = The failover, step by step
 failover-show-all = All steps
 failover-show-less = Less
 failover-details = Details
-failover-outcome = { $node } took over after { $time }
-failover-outcome-first = { $node } became the first leader after { $time }
-failover-outcome-again = { $node } leads again after { $time }
-failover-outcome-recovered = { $node } recovered after { $time }
-failover-outcome-reunited = { $node } prevailed after { $time }
+failover-after = after { $time }
+failover-after-origin = { $time } after { $origin }
+failover-origin =
+    { $id ->
+        [only] the fault
+        [failover] the previous failover
+        [crash] the crash
+        [pause] the pause
+        [isolate] the isolation
+        [partition] the partition
+        [cut] the cut
+        [link] the link change
+        [drop] the drop
+        [heal] the heal
+        [mend] the heal
+        [rejoin] the heal
+        [restart] the restart
+       *[other] the last action
+    }
+# $after is one of the two phrases above.
+failover-outcome = { $node } took over { $after }
+failover-outcome-first = { $node } became the first leader { $after }
+failover-outcome-again = { $node } leads again { $after }
+failover-outcome-recovered = { $node } recovered { $after }
+failover-outcome-reunited = { $node } prevailed { $after }
 failover-outcome-at-once = { $node } took over at once
 
 ## What broke
@@ -72,20 +92,20 @@ failover-problem-no-quorum = { $leader } was left with { $reached } of { $total 
 failover-problem-cut-off = { $leader }'s heartbeats no longer reached { $nodes }.
 failover-problem-no-service =
     { $service ->
-        [queue] { $leader } could no longer reach ZooKeeper.
-        [partition] { $leader } could no longer reach the controller.
+        [queue] { $leader } lost contact with ZooKeeper.
+        [partition] { $leader } lost contact with the controller.
         [database] { $leader } could no longer renew the leader key.
        *[lock] { $leader } could no longer renew its lease.
     }
 failover-problem-rival = Leaders { $leader } and { $rival } came into contact.
+failover-problem-former-rival = { $rival } had stopped leading, but its old messages still reached { $leader }.
 failover-problem-handover = Nothing failed: this was a planned handover.
 failover-problem-reconfigured = The new membership interrupted { $leader }'s leadership.
 failover-problem-forced = { $leader } was healthy, but that started an election.
 failover-problem-joined = { $leader } was healthy, but { $node } challenged it.
 failover-problem-returned = { $node } had timed out meanwhile, and came back to challenge { $leader }.
-# $why is one of the silences below.
-failover-problem-unheard = { $node } didn't hear from { $leader } in time, because { $why }.
-failover-problem-unanswered = { $leader } got no answer in time, because { $why }.
+failover-problem-unheard = { $node } didn't hear from { $leader } in time
+failover-problem-unanswered = { $leader } got no answer in time
 failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
 failover-problem-unknown = { $leader } was running and connected at the time.
 failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
@@ -94,6 +114,8 @@ failover-gave-up =
         [database] It began to demote itself { $time } later.
        *[other] It stepped down on its own { $time } later.
     }
+# $why is one of the silences below.
+failover-because = { $clause }, because { $why }.
 failover-silence-cut = a link was cut
 failover-silence-stopped = { $node } wasn't running
 failover-silence-lost =
@@ -109,13 +131,13 @@ failover-silence-clock = { $node }'s clock ran at the wrong rate
 
 ## Who noticed
 
-failover-noticed = { $node } noticed after { $time }
+failover-noticed = { $node } noticed { $after }
 failover-noticed-silence = { $node } timed out after { $time } of silence
 failover-went-first = { $node } acted after { $time }
 failover-reacted = { $node } reacted first
 failover-continued = { $node } continued the previous election
 failover-acted = { $node } didn't wait for a timeout
-failover-means-first-timeout = Its timer ran out before it heard from a leader.
+failover-means-first-timeout = Its timer ran out while it had no leader.
 failover-means-timeout =
     { $has_connection ->
         [true] The connection stayed open but silent, until its timer ran out.
@@ -140,19 +162,16 @@ failover-means-old-session =
         [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
        *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
     }
-failover-means-lapsed = { $node } counted down { $timeout }, and then waited for its next check of the lease.
+failover-means-lapsed = { $node } counted down { $timeout } on its own clock, and then waited for its next check of the lease.
 failover-countdown =
     The last { $service ->
-        [lock] renewal
+        [lock] lease update
         [database] renewal
        *[other] heartbeat
     } { $is_earlier ->
         [true] was seen { $time } before
        *[false] reached { $node } { $time } after
-    } { $is_last ->
-        [true] the last of those actions
-       *[false] the fault
-    }.
+    } { $origin }.
 failover-countdown-restarted = the countdown started over { $time } into the failover
 failover-means-vacant =
     { $service ->

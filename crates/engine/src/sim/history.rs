@@ -28,6 +28,7 @@ impl Action {
     }
 
     /// Replaces the roles that `target` doesn't cover, such as a link's far end, with the nodes that hold them now.
+    /// An action on every matching message keeps its roles, because it follows them from node to node.
     pub(super) fn with_roles_resolved(&self, sim: &dyn Simulation) -> Action {
         let resolve = |target: &mut Target| *target = sim.resolve(*target).map_or(*target, Target::Process);
         let mut action = self.clone();
@@ -41,10 +42,9 @@ impl Action {
                 }
                 FieldRef::Successor(Some(to)) => resolve(to),
                 FieldRef::Groups(groups) => groups.iter_mut().flatten().for_each(resolve),
-                FieldRef::Messages(
-                    MessageSelector::Matching { from, to, .. } | MessageSelector::All { from, to, .. },
-                    _,
-                ) => from.iter_mut().chain(to).for_each(resolve),
+                FieldRef::Messages(MessageSelector::Matching { from, to, .. }, _) => {
+                    from.iter_mut().chain(to).for_each(resolve)
+                }
                 _ => {}
             }
         }

@@ -22,6 +22,7 @@ const MAX_LABEL_SHARE: f64 = 0.56;
 /// A narrower track has no room to widen each phase for its label, or to number the rows.
 const MIN_TRACK_REM: f64 = 18.0;
 const LABEL_REM: f64 = 0.75;
+const STILL_LEADING_REM: f64 = 0.2;
 
 /// A scale for a run of `length` on which the failover is wide enough to read. See `TimelineLayout::knots`.
 /// `expected` is how long the failover is likely to take, in case it is still in progress.
@@ -77,7 +78,12 @@ pub(super) fn draw_phases(scene: &TimelineScene<'_>, played: &PlayedFailover, li
     let left = scene.layout.x(played.failover.since.at as f64);
     let right = scene.layout.x(last.until as f64);
     move_labels_aside(scene, left, right, list);
-    list.fill(Color::Sheet, block(scene, left, right - left));
+    // A leader that kept working after the fault keeps the top edge of its bar.
+    let lost = scene.layout.x(played.failover.began.at as f64);
+    let edge = STILL_LEADING_REM * scene.layout.rem;
+    let mut cover = block(scene, lost, right - lost);
+    cover.rect(left, scene.layout.top() + edge, lost - left, scene.layout.lane_height() - edge);
+    list.fill(Color::Sheet, cover);
     for &phase in &played.phases {
         draw_phase(scene, &played.failover, phase, list);
     }
@@ -216,15 +222,17 @@ pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, l
             color: Color::OnPrimary,
         });
     }
-    let text = t!("failover-not-to-scale").to_owned();
-    // The playback speed indicator covers the right end of the track.
-    let right = text_width(scene, &text);
     taken.extend(visible_markers(scene).iter().map(|marker| marker.x));
     taken.push(layout.x(scene.sim.now() as f64));
-    if failover.ended.is_some() && taken.iter().all(|&x| x - radius > right) {
+    let text = t!("failover-not-to-scale").to_owned();
+    let width = text_width(scene, &text);
+    let is_free = |&left: &f64| taken.iter().all(|&x| x + radius <= left || left + width < x - radius);
+    // The leftmost gap is best, because the playback speed indicator covers the right end of the track.
+    let gaps = taken.iter().map(|x| x + 1.5 * radius).chain([0.0]).filter(is_free);
+    if let Some(left) = gaps.reduce(f64::min).filter(|left| failover.ended.is_some() && left + width < layout.width) {
         list.text(Text {
             text,
-            at: (0.0, radius + 0.2 * size),
+            at: (left, radius + 0.2 * size),
             anchor: Anchor::Start,
             size,
             bold: false,

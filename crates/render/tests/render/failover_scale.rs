@@ -1,9 +1,12 @@
 //! The timeline widens the phases of a failover, but keeps them in order of length.
 
+use super::timeline::{new_layout, new_player, new_scene};
 use conclave_engine::playback::timeline::PlayedFailover;
 use conclave_engine::sim::SECOND;
-use conclave_render::timeline::widen_failover;
+use conclave_render::timeline::layout::TimelineLayout;
+use conclave_render::timeline::{DisplayList, Shape, draw_numbered_overview, widen_failover};
 use conclave_test_support::scenario_run::open_document;
+use conclave_text::Words;
 
 #[test]
 fn a_longer_phase_is_never_narrower() {
@@ -18,4 +21,26 @@ fn a_longer_phase_is_never_narrower() {
         sizes.sort_by(|a, b| a.0.total_cmp(&b.0));
         assert!(sizes.len() >= 3 && sizes.is_sorted_by_key(|&(_, width)| width), "{algorithm}: {sizes:?}");
     }
+}
+
+/// The slim timeline of a Raft cluster whose first leader is N1, four seconds into this script.
+fn draw_after(script: &str) -> DisplayList {
+    let opened = open_document(&format!("algorithm: raft\nfirst_leader: 1\nscript: [{script}]"));
+    let mut player = new_player(opened.recording().scenario.clone());
+    player.advance(4 * SECOND);
+    let played = player.timeline().failovers.latest(player.sim()).unwrap();
+    let knots = widen_failover(&played, SECOND, player.now(), 56.0);
+    let layout =
+        TimelineLayout { width: 896.0, height: 40.0, slim: true, knots, ..new_layout(&player, 0, player.now()) };
+    draw_numbered_overview(&new_scene(&player, &Words::for_algorithm("raft"), &layout))
+}
+
+#[test]
+fn the_warning_about_the_scale_moves_aside_for_an_early_fault() {
+    let list = draw_after("{at: 600ms, isolate: 3}, {at: 3s, heal: true}");
+    let label = list.shapes.iter().find_map(|shape| match shape {
+        Shape::Text(label) if label.text == "not to scale" => Some(label),
+        _ => None,
+    });
+    assert!(label.unwrap().at.0 > 0.0);
 }

@@ -31,7 +31,8 @@ impl Teller<'_> {
             Problem::Unheard(_, silence) | Problem::Unanswered(silence) => match silence {
                 Silence::Stopped(node) => t!("failover-random-pause", node),
                 Silence::Lost(_) | Silence::Retransmitted => t!("failover-packet-loss").into(),
-                _ => t!("failover-false-alarm").into(),
+                Silence::Late => t!("failover-false-alarm").into(),
+                _ => t!("failover-lost-place", leader),
             },
             _ => t!("failover-lost-place", leader),
         }
@@ -48,15 +49,16 @@ impl Teller<'_> {
             Problem::CutOff(nodes) => t!("failover-problem-cut-off", leader, nodes = format_node_set(nodes)),
             Problem::NoService => t!("failover-problem-no-service", leader, service),
             Problem::Rival(rival) => t!("failover-problem-rival", leader, rival),
+            Problem::FormerRival(rival) => t!("failover-problem-former-rival", leader, rival),
             Problem::Handover => t!("failover-problem-handover").into(),
             Problem::Reconfigured => t!("failover-problem-reconfigured", leader),
             Problem::Forced(_) => t!("failover-problem-forced", leader),
             Problem::Joined(node) => t!("failover-problem-joined", leader, node),
             Problem::Returned(node) => t!("failover-problem-returned", leader, node),
             Problem::Unheard(process, silence) => {
-                t!("failover-problem-unheard", leader, node = self.name(process), why = describe_silence(silence))
+                with_reason(t!("failover-problem-unheard", leader, node = self.name(process)), silence)
             }
-            Problem::Unanswered(silence) => t!("failover-problem-unanswered", leader, why = describe_silence(silence)),
+            Problem::Unanswered(silence) => with_reason(t!("failover-problem-unanswered", leader), silence),
             Problem::Outdated(node) => t!("failover-problem-outdated", node),
             Problem::NotPreferred => t!("failover-problem-not-preferred", leader),
             Problem::SteppedDown(_) | Problem::Displaced => t!("failover-problem-unknown", leader),
@@ -64,8 +66,9 @@ impl Teller<'_> {
     }
 }
 
-fn describe_silence(silence: Silence) -> String {
-    match silence {
+/// Ends the sentence about a timeout, with its reason if that is known.
+fn with_reason(clause: String, silence: Silence) -> String {
+    let why: String = match silence {
         Silence::Cut => t!("failover-silence-cut").into(),
         Silence::Stopped(node) => t!("failover-silence-stopped", node),
         Silence::Lost(count) => t!("failover-silence-lost", count),
@@ -74,5 +77,7 @@ fn describe_silence(silence: Silence) -> String {
         Silence::Disk(node) => t!("failover-silence-disk", node),
         Silence::Clock(node) => t!("failover-silence-clock", node),
         Silence::Late => t!("failover-silence-late").into(),
-    }
+        Silence::Unknown => return clause + ".",
+    };
+    t!("failover-because", clause, why)
 }

@@ -125,8 +125,10 @@ impl Teller<'_> {
 
     /// For how long there were two leaders, once that is over.
     fn describe_overlap(&self, cost: &Cost) -> Option<String> {
-        let lingered = || Some(printed_span(self.failover.win.as_ref()?.mark.at, cost.lingering?.until?));
-        cost.ended_overlap.or_else(lingered).map(|time| t!("failover-cost-overlap", time = format_duration(time)))
+        let lingered = || Some((self.failover.win.as_ref()?.mark.at, cost.lingering?.until?));
+        let overlap = cost.ended_overlap.map(|it| (it.from, it.until.unwrap_or(self.sim.now())));
+        let (from, until) = overlap.or_else(lingered)?;
+        Some(t!("failover-cost-overlap", time = format_duration(printed_span(from, until))))
     }
 
     fn describe_old_leader(&self, cost: &Cost) -> Option<String> {

@@ -21,10 +21,13 @@ impl Teller<'_> {
             _ if detection.timer_set == Some(self.failover.since) && !self.failover.counts_from_fault() => {
                 t!("failover-noticed-silence", node, time = self.time_until(detection.mark))
             }
-            _ if detection.mark <= self.failover.began && !self.failover.counts_from_fault() => {
+            _ if detection.mark <= self.failover.began
+                && !self.failover.counts_from_fault()
+                && self.origin().is_none() =>
+            {
                 t!("failover-reacted", node)
             }
-            _ => t!("failover-noticed", node, time = self.time_until(detection.mark)),
+            _ => t!("failover-noticed", node, after = self.after(detection.mark)),
         };
         Some(Row::new(
             RowKind::Detection,
@@ -48,9 +51,9 @@ impl Teller<'_> {
         }
         let node = self.name(detection.process);
         let is_earlier = from < since.at;
-        let is_last = matches!(self.failover.cause.faults.all(), [first, .., last] if first.mark.at < since.at && last.mark.at == since.at);
+        let origin = self.origin().unwrap_or_else(|| t!("failover-origin", id = "only"));
         (self.failover.counts_from_fault() && detection.mark.at > since.at)
-            .then(|| t!("failover-countdown", service = self.service, is_earlier, is_last, node, time))
+            .then(|| t!("failover-countdown", service = self.service, is_earlier, origin, node, time))
     }
 
     fn describe_means(&self, detection: Detection) -> String {

@@ -1,6 +1,7 @@
 //! Tells a [`Failover`] in the same rows for every algorithm. The story, Details, screen readers and reports all use them.
 
 mod cause;
+mod clock;
 mod cost;
 mod detection;
 mod faults;
@@ -11,11 +12,11 @@ mod win;
 
 pub use phases::{TimeSpent, describe_phase, phase_name};
 
-use crate::formatting::{format_duration, join_sentences, printed_span};
+use crate::formatting::join_sentences;
 use crate::lookup::Words;
 use crate::names::Names;
 use crate::t;
-use conclave_engine::accounts::failover::{Choice, Failover, Mark};
+use conclave_engine::accounts::failover::{Choice, Failover, Mark, Means};
 use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
 
 const MAX_ROW_WORDS: usize = 45;
@@ -174,19 +175,17 @@ impl Teller<'_> {
     fn outcome(&self) -> Option<String> {
         let win = self.failover.win.as_ref()?;
         let node = win.node;
-        let time = self.time_until(self.failover.ended?);
+        let after = self.after(self.failover.ended?);
+        let has_held_out =
+            self.failover.detection.is_some_and(|it| it.process != node || matches!(it.means, Means::LowerRival(_)));
         Some(match self.failover.previous {
-            None => t!("failover-outcome-first", node, time),
-            _ if matches!(win.choice, Choice::Recovered(_)) => t!("failover-outcome-recovered", node, time),
-            _ if self.failover.is_reunion() => t!("failover-outcome-reunited", node, time),
-            Some(previous) if previous == node => t!("failover-outcome-again", node, time),
+            None => t!("failover-outcome-first", node, after),
+            _ if matches!(win.choice, Choice::Recovered(_)) => t!("failover-outcome-recovered", node, after),
+            _ if self.failover.is_reunion() && has_held_out => t!("failover-outcome-reunited", node, after),
+            Some(previous) if previous == node => t!("failover-outcome-again", node, after),
             Some(_) if self.failover.period().length(self.sim.now()) == 0 => t!("failover-outcome-at-once", node),
-            Some(_) => t!("failover-outcome", node, time),
+            Some(_) => t!("failover-outcome", node, after),
         })
-    }
-
-    fn time_until(&self, mark: Mark) -> String {
-        format_duration(printed_span(self.failover.since.at, mark.at))
     }
 
     /// Whether the old leader's step-down is the detection, so that no other row has to tell it.

@@ -164,7 +164,7 @@ impl<'a> Explainer<'a> {
             LossReason::LinkCut => self.last_partition(from, to, lost.id),
             LossReason::ConnectionReset => return self.add_disconnect_cause(from, to, lost.id),
             LossReason::Dropped | LossReason::Random => {
-                let loss = self.sim.journal().losses().find(|it| it.flight.message.id() == message.id());
+                let loss = self.sim.journal().losses_since(0).find(|it| it.flight.message.id() == message.id());
                 loss.and_then(|it| self.event(it.fault.as_ref()?.mark.event))
             }
             LossReason::ReceiverDown => return self.add_earlier_outage(to, lost.id),

@@ -17,7 +17,7 @@ impl Explained for crate::protocols::lease::Process {
 /// A standby sees the leader's renewals only through the service.
 fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let service = ProcessId::Server(1);
-    let renewals = Wait { waiter: service, ..wait }.for_heartbeats(leader).filter(|_| wait.waiter != leader);
+    let renewals = Wait { waiter: service, ..wait }.for_renewals(leader).filter(|_| wait.waiter != leader);
     Blame::along([renewals, wait.for_replies(service).filter(|_| wait.waiter != service)])
 }
 

@@ -1,5 +1,5 @@
-//! Decides the [`Cause`] of a failover. It aims at faults that depose the leader by themselves, and that each would
-//! do so alone or change the outcome. The rules are estimates, which a test checks by replay.
+//! Decides the [`Cause`] of a failover. Replayed alone, the named faults should depose the leader, and none of them should
+//! be irrelevant. The rules are estimates. Their thresholds were tuned against a test that checks both by replay.
 //!
 //! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
 //! 2. Otherwise, `deposed` in `quorum`, `ranking` or `service` finds the processes that gave up on it, and asks why
@@ -38,14 +38,14 @@ pub(super) fn failure(now: Moment, leader: ProcessId, problem: Problem) -> Cause
         Problem::NoQuorum { .. } => needed(sim, &|only| !sim.is_quorum(leader, only.connected_nodes(leader))),
         Problem::NoService => needed(sim, &|only| !service::reaches_majority(sim, leader, &|a, b| only.connects(a, b))),
         Problem::CutOff(followers) => ranking::cutting_off(now, leader, followers),
-        Problem::Rival(rival) => ranking::reuniting(sim, leader, rival),
+        Problem::Rival(rival) => return ranking::reunion(now, leader, rival),
         _ => stopping(sim, leader),
     };
     Cause { problem, faults }
 }
 
-/// Records a new `problem` of a `leader` whose loss is still unnoticed. It replaces any problem but a crash, and its
-/// faults join the earlier ones.
+/// Records a new `problem` of a `leader` whose loss is still unnoticed. It replaces any other kind of problem but
+/// a crash, and then adds its faults.
 pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, problem: Problem) {
     let cause = &mut failover.cause;
     if problem.id() != cause.problem.id() && cause.problem != Problem::Crashed {
@@ -54,9 +54,8 @@ pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, pro
     }
 }
 
-/// Adds an earlier fault that was already running out the timeout by which the loss has just been noticed. It must suffice
-/// for that timeout, and have had more than a third of the wait to itself. `deposes_alone` says whether one such
-/// timeout is enough to lose a leader.
+/// Adds the earlier faults that suffice for the timeout by which the loss has just been noticed, if over a third of that
+/// wait had passed when the leader failed. `deposes_alone` says whether one such timeout is enough to lose a leader.
 pub(super) fn head_start(
     now: Moment,
     failover: &mut Failover,

@@ -12,33 +12,54 @@ use crate::sim::{Members, NodeSet, ProcessId, QuorumKind, Role, Simulation};
 pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cause, Option<Detection>) {
     let sim = now.sim;
     let suspicion = first.and_then(|it| it.suspicion);
-    let has_timed_out = suspicion.is_some_and(|it| it.process == leader && is_timeout(it.means));
-    let obeys = suspicion.is_none_or(|it| {
-        it.means == Means::Message(leader)
-            || it.process == leader && !(has_timed_out && sim.members_of(leader).may_vote(leader))
-    });
-    if let Some(order) = now.order.filter(|_| obeys) {
+    if let Some(order) = now.order.filter(|_| suspicion.is_none_or(|it| follows_order(sim, leader, it))) {
         let as_ordered = |it: Detection| {
             if sim.node(it.process).role() == Role::Follower { it } else { Detection { means: Means::Ordered, ..it } }
         };
         let detection = suspicion.map(as_ordered).filter(|it| it.means != Means::SteppedDown(StepDownCause::Ordered));
         return (order.clone(), detection);
     }
-    let unexplained = Cause { problem: Problem::Displaced, faults: Faults::of(&sim.current_action()) };
-    let own =
-        first.and_then(|it| explain_suspicion(now, leader, it)).or_else(|| now.order.cloned()).unwrap_or(unexplained);
-    let cause = match suspicion {
-        Some(suspicion) if has_timed_out => lacked_replies(now, suspicion).unwrap_or(own),
-        Some(suspicion) if suspicion.process == leader || deposes_alone(now, leader, suspicion) => own,
+    let own = first.and_then(|it| explain_suspicion(now, leader, it)).or_else(|| now.order.cloned());
+    let own = own.unwrap_or(Cause { problem: Problem::Displaced, faults: Faults::of(&sim.current_action()) });
+    let mut cause = match suspicion {
+        Some(it) if it.process == leader && lacks_replies(it.means) => lacked_replies(now, it).unwrap_or(own),
+        Some(it) if it.process == leader || deposes_alone(now, leader, it) => own,
         _ => deserted(now, leader, own),
     };
-    // Of several challengers, the earliest noticed. Where one is too few, the one that cost the quorum did.
+    let Some((noticed, problem)) = first_to_notice(now, leader, first, &cause) else { return (cause, None) };
+    if matches!((cause.problem, problem), (Problem::Unheard(..), Problem::Unheard(..))) {
+        cause.problem = problem;
+    }
+    (cause, Some(noticed))
+}
+
+/// Whether a pending order explains this `suspicion`: the leader told the node to campaign, or gave up by itself. A leader
+/// that lacked replies has a reason of its own, unless the order took its vote away.
+fn follows_order(sim: &dyn Simulation, leader: ProcessId, suspicion: Detection) -> bool {
+    let has_own_reason = lacks_replies(suspicion.means) && sim.members_of(leader).may_vote(leader);
+    suspicion.means == Means::Message(leader) || suspicion.process == leader && !has_own_reason
+}
+
+/// The earliest suspicion since the `cause` was complete, and its problem. Besides `first`, only the challengers count
+/// that the same faults turned against the leader, and that could each depose it.
+fn first_to_notice(
+    now: Moment,
+    leader: ProcessId,
+    first: Option<&Reaction>,
+    cause: &Cause,
+) -> Option<(Detection, Problem)> {
+    let sim = now.sim;
     let last_fault = cause.faults.all().last().map_or(0, |fault| fault.mark.at);
-    let others = sim.topology().nodes().filter(|&node| sim.facts().takes_part(node));
-    let challenges = others
-        .filter_map(|node| own_suspicion(sim, node, leader)?.suspicion)
-        .filter(|&it| deposes_alone(now, leader, it));
-    (cause, challenges.chain(suspicion).filter(|it| it.mark.at >= last_fault).min_by_key(|it| it.mark))
+    let own = first.and_then(|it| it.suspicion).filter(|it| it.mark.at >= last_fault);
+    let challenge = |node| {
+        let reaction =
+            own_suspicion(sim, node, leader).filter(|it| it.mark.at >= last_fault && it.old_leader == Some(leader))?;
+        let suspicion = reaction.suspicion.filter(|it| own.is_none_or(|own| it.mark < own.mark))?;
+        let other =
+            explain_suspicion(now, leader, reaction).filter(|it| it.faults.without(&cause.faults).is_empty())?;
+        (sim.facts().takes_part(node) && deposes_alone(now, leader, suspicion)).then_some((suspicion, other.problem))
+    };
+    sim.topology().nodes().filter_map(challenge).min_by_key(|(it, _)| it.mark).or(own.map(|it| (it, cause.problem)))
 }
 
 /// The change of the voters, if `leader` would still have a quorum of the `original` ones. It joins any other cause,
@@ -59,7 +80,7 @@ pub fn follows(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bool
 }
 
 /// Whether a leader stepped down for lack of replies. A protocol's `Stated` reason is a lease or a limit that ran out.
-fn is_timeout(means: Means) -> bool {
+fn lacks_replies(means: Means) -> bool {
     matches!(means, Means::SteppedDown(StepDownCause::LostQuorum { .. } | StepDownCause::Stated(_)))
 }
 
@@ -79,28 +100,44 @@ pub fn deposes_alone(now: Moment, leader: ProcessId, suspicion: Detection) -> bo
 fn lacked_replies(now: Moment, step_down: Detection) -> Option<Cause> {
     let leader = step_down.process;
     let wait = Wait::before(now.sim, step_down);
-    let peers = now.sim.topology().nodes().filter(|&node| node != leader);
-    let silences = peers.filter_map(|node| Some(wait.for_replies(node)?.silence));
-    // The faults speak for themselves where a voter is stopped or cut off, so the words describe another one.
-    let silence = silences.min_by_key(|it| matches!(it, Silence::Stopped(_) | Silence::Cut))?;
-    let faults = break_quorum(now, leader, &|node| wait.for_replies(node));
-    Some(Cause { problem: Problem::Unanswered(silence), faults })
+    let silences = of_peers(now, leader, |node| wait.for_replies(node));
+    let faults = break_quorum(now, leader, &silences);
+    Some(Cause { problem: Problem::Unanswered(example(&silences, &faults)?.1), faults })
 }
 
 /// Too many voters have left the leader or stopped hearing from it, each for its own reason. `one` is such a reason.
 fn deserted(now: Moment, leader: ProcessId, one: Cause) -> Cause {
     // A voter's loyalty, such as a lease that it has granted, can end before its own timer does.
     let since = now.sim.now().saturating_sub(now.sim.failover_rules().timeout);
-    let faults = break_quorum(now, leader, &|waiter| Wait::new(now.sim, waiter, since).for_heartbeats(leader));
-    if faults.is_empty() { one } else { Cause { faults, ..one } }
+    let silences = of_peers(now, leader, |waiter| Wait::new(now.sim, waiter, since).for_heartbeats(leader));
+    let faults = break_quorum(now, leader, &silences);
+    match example(&silences, &faults) {
+        _ if faults.is_empty() => one,
+        Some((node, silence)) if one.problem == Problem::Displaced || !one.faults.without(&faults).is_empty() => {
+            Cause { problem: Problem::Unheard(node, silence), faults }
+        }
+        _ => Cause { faults, ..one },
+    }
+}
+
+fn of_peers(now: Moment, leader: ProcessId, blame: impl Fn(ProcessId) -> Option<Blame>) -> Vec<(ProcessId, Blame)> {
+    now.sim.topology().nodes().filter(|&node| node != leader).filter_map(|node| Some((node, blame(node)?))).collect()
+}
+
+/// One voter's silence to illustrate the named `faults`. A crash or a cut needs no illustration, so it comes last.
+fn example(silences: &[(ProcessId, Blame)], faults: &Faults) -> Option<(ProcessId, Silence)> {
+    let is_obvious = |it: &Blame| matches!(it.silence, Silence::Stopped(_) | Silence::Cut);
+    let (node, blame) =
+        silences.iter().min_by_key(|(_, it)| (!it.faults.without(faults).is_empty(), is_obvious(it)))?;
+    Some((*node, blame.silence))
 }
 
 /// The faults that leave `leader` without a quorum:
 ///
-/// 1. one fault that suffices for all of the silences, as `Blame::together` finds it,
-/// 2. or else those that are needed, if a voter is lost once it is disconnected, has left or was `silenced` for certain,
-/// 3. or else, because chance had a part, all that silenced a voter.
-fn break_quorum(now: Moment, leader: ProcessId, silenced: &dyn Fn(ProcessId) -> Option<Blame>) -> Faults {
+/// 1. one fault that suffices for all voters, as `Blame::together` finds it, unless an action has just cost the quorum,
+/// 2. or else those that are needed, if a voter is lost once it is disconnected, has left or has one of the `silences` for certain,
+/// 3. or else, because chance had a part, all that silenced a voter, and the action that has just cost the quorum.
+fn break_quorum(now: Moment, leader: ProcessId, silences: &[(ProcessId, Blame)]) -> Faults {
     let sim = now.sim;
     let left = |node| {
         let faults = match own_suspicion(sim, node, leader) {
@@ -111,11 +148,10 @@ fn break_quorum(now: Moment, leader: ProcessId, silenced: &dyn Fn(ProcessId) -> 
         };
         (!faults.is_empty()).then(|| Blame { faults, is_certain: true, ..Blame::default() })
     };
-    let peers = sim.topology().nodes().filter(|&node| node != leader);
     let (voters, blames): (Vec<ProcessId>, Vec<Blame>) =
-        peers.flat_map(|node| [left(node), silenced(node)].into_iter().flatten().map(move |it| (node, it))).unzip();
+        of_peers(now, leader, left).into_iter().chain(silences.iter().cloned()).unzip();
     let Some(all) = Blame::together(&blames) else { return Faults::default() };
-    if !all.sufficient.is_empty() {
+    if !all.sufficient.is_empty() && sim.current_action().is_none() {
         return all.faults;
     }
     let lost = |only: &Only| -> NodeSet {
@@ -128,7 +164,7 @@ fn break_quorum(now: Moment, leader: ProcessId, silenced: &dyn Fn(ProcessId) -> 
     };
     let faults =
         needed_among(sim, &all.faults, &|only| !sim.is_quorum(leader, only.connected_nodes(leader) - lost(only)));
-    if faults.is_empty() { all.faults } else { faults }
+    if faults.is_empty() { Faults::of(all.faults.all().iter().chain(&sim.current_action())) } else { faults }
 }
 
 /// How `node` came to leave `leader`, if it has.

@@ -1,11 +1,11 @@
 //! Why a leader was lost where the highest ID leads. One node's suspicion is enough to start an election.
 
-use super::{Blame, Faults, Wait, explain_suspicion, needed, repairs_since};
+use super::{Blame, Faults, Wait, explain_suspicion, needed, repairs_since, tenure_start};
 use crate::accounts::Moment;
-use crate::accounts::failover::{Cause, Problem, higher_ids};
+use crate::accounts::failover::{Cause, Problem, Silence, higher_ids};
 use crate::sim::facts::StepDownCause;
 use crate::sim::journal::{Detection, Means, Reaction};
-use crate::sim::{NodeSet, ProcessId, Simulation};
+use crate::sim::{NodeSet, ProcessId};
 
 /// The faults that keep the messages of `leader` from these `followers`, directly and through other nodes.
 pub(super) fn cutting_off(now: Moment, leader: ProcessId, followers: NodeSet) -> Faults {
@@ -18,10 +18,23 @@ pub(super) fn cutting_off(now: Moment, leader: ProcessId, followers: NodeSet) ->
     })
 }
 
-/// The repair that brought two leaders into contact.
-pub(super) fn reuniting(sim: &dyn Simulation, leader: ProcessId, rival: ProcessId) -> Faults {
+/// Two leaders have met. Names the latest of the repairs between them and of the faults that had lost or delayed their
+/// messages. Such a fault gives way to the action that undid it.
+pub(super) fn reunion(now: Moment, leader: ProcessId, rival: ProcessId) -> Cause {
+    let sim = now.sim;
     let is_end = |node| node == leader || node == rival;
-    Faults::of(repairs_since(sim, 0, &|from, to| is_end(from) && is_end(to)).all().last())
+    let since = tenure_start(sim, leader).min(tenure_start(sim, rival));
+    let mut faults = repairs_since(sim, since, &|from, to| is_end(from) && is_end(to));
+    for (waiter, sender) in [(leader, rival), (rival, leader)] {
+        let wait = Wait::new(sim, waiter, sim.now().saturating_sub(sim.failover_rules().timeout));
+        let blame = (now.rules.explain_timeout)(wait, sender)
+            .filter(|it| matches!(it.silence, Silence::Lost(_) | Silence::Retransmitted | Silence::Delayed));
+        let causes = blame.iter().flat_map(|it| it.faults.all());
+        faults.merge(&Faults::of(causes.map(|it| sim.journal().reversal_of(it).unwrap_or(it))));
+    }
+    let still_leads = sim.facts().running_leaders().contains(rival);
+    let problem = if still_leads { Problem::Rival(rival) } else { Problem::FormerRival(rival) };
+    Cause { problem, faults: Faults::of(faults.all().last()) }
 }
 
 /// Why a `leader` that runs and is connected was lost, and who noticed. The loss goes back to the reaction `first`.
@@ -30,16 +43,17 @@ pub(super) fn reuniting(sim: &dyn Simulation, leader: ProcessId, rival: ProcessI
 /// it is lost only when another node wins.
 pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cause, Option<Detection>) {
     let sim = now.sim;
+    let followed = sim.node(leader).known_leader().filter(|&it| it != leader && sim.node(it).is_leader());
+    if let Some(rival) = followed.filter(|_| now.winner.is_none()) {
+        return (reunion(now, leader, rival), None);
+    }
     let rivalry = now.detection.filter(|it| matches!(it.means, Means::Rival(_) | Means::LowerRival(_)));
     let Some(suspicion) = rivalry.or(first.and_then(|it| it.suspicion)) else {
         return (Problem::Displaced.into(), None);
     };
     let wait = Wait::before(sim, suspicion);
     let mut cause = match suspicion.means {
-        Means::Rival(rival) | Means::LowerRival(rival) => {
-            let faults = wait.for_replies(rival).map_or_else(|| reuniting(sim, leader, rival), |it| it.faults);
-            Cause { problem: Problem::Rival(rival), faults }
-        }
+        Means::Rival(rival) | Means::LowerRival(rival) if rival != leader => reunion(now, leader, rival),
         Means::SteppedDown(StepDownCause::LostQuorum { .. }) => {
             let Blame { silence, faults, .. } = unanswered(wait, sim.nodes_where(|node| node.id() != leader));
             Cause { problem: Problem::Unanswered(silence), faults }

@@ -3,11 +3,11 @@
 //! Only the two processes and the links between them count. What one fault did to them during the wait is a [`Clue`].
 //!
 //! 1. A clue is ignored if it cost at most a tenth of the wait, or of the protocol's timeout if that is shorter.
-//! 2. If some clues would have caused the timeout on their own, only one of those is named: the costliest up to a whole
-//!    timeout, then one that still lasts, then the earliest.
+//! 2. If some clues would have caused the timeout on their own, only one of those is named: one from before the timeout,
+//!    then the costliest up to a whole timeout, then one that still lasts, then the earliest.
 //! 3. Otherwise, all clues are named. The evidence can't tell which of them were needed.
 
-use super::Faults;
+use super::{Faults, tenure_start};
 use crate::accounts::failover::Silence;
 use crate::sim::journal::{Culprit, Detection, Effect, Impairment, Loss};
 use crate::sim::protocol::Transport;
@@ -33,9 +33,9 @@ pub struct Wait<'a> {
 pub struct Blame {
     pub silence: Silence,
     pub faults: Faults,
-    /// Whether `faults` would cause the timeout again. Otherwise, they had help from chance or from their timing.
+    /// Whether `faults` together would cause the timeout again. Otherwise, they had help from chance or from their timing.
     pub is_certain: bool,
-    /// Each fault that would have caused it alone, whether or not it is named.
+    /// Each single fault that would have caused it, whether or not it is named. A certain blame can have none.
     pub sufficient: Faults,
 }
 
@@ -52,9 +52,9 @@ impl Blame {
     }
 
     /// Names the faults of all `parts`, unless one fault would have caused them all. A setting of the whole cluster,
-    /// such as its latency, counts as that fault if it suffices for any part. The last part gives the words.
+    /// such as its latency, counts as that fault if it suffices for any part. The last part whose faults are
+    /// named gives the `silence`.
     pub fn together(parts: &[Blame]) -> Option<Blame> {
-        let silence = parts.last()?.silence;
         let candidates = Faults::of(parts.iter().flat_map(|it| it.sufficient.all()));
         let sufficient = candidates.filter(|fault| {
             matches!(fault.action.fault, Fault::ChangeSetting(SettingScope::Network | SettingScope::Protocol, ..))
@@ -64,8 +64,16 @@ impl Blame {
         if let Some(common) = sufficient.all().iter().max_by_key(|it| faults.contains(it)) {
             faults = Faults::of([common]);
         }
+        let silence = parts.iter().max_by_key(|it| it.faults.without(&faults).is_empty())?.silence;
         Some(Blame { silence, faults, is_certain: parts.iter().all(|it| it.is_certain), sufficient })
     }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Awaited {
+    Heartbeat,
+    Renewal,
+    Reply,
 }
 
 struct Clue<'a> {
@@ -97,20 +105,34 @@ impl<'a> Wait<'a> {
         }
     }
 
-    /// What kept the heartbeats of `sender` away. A connection, as in Zab or over TCP, and a service need both directions.
+    /// What kept the heartbeats of `sender` away. A connection, as in Zab or over TCP, needs both directions.
     pub fn for_heartbeats(self, sender: ProcessId) -> Option<Blame> {
-        self.choose(self.clues(sender, false))
+        self.choose(self.clues(sender, Awaited::Heartbeat))
+    }
+
+    /// The same for a `sender` that needs the answer to each message before it sends the next.
+    pub fn for_renewals(self, sender: ProcessId) -> Option<Blame> {
+        self.choose(self.clues(sender, Awaited::Renewal))
     }
 
     /// What kept `peer` from answering. A reply doesn't wait for its sender's clock.
     pub fn for_replies(self, peer: ProcessId) -> Option<Blame> {
-        let mut clues = self.clues(peer, true);
+        let mut clues = self.clues(peer, Awaited::Reply);
         clues.retain(|clue| clue.silence != Silence::Clock(peer));
         // A fast clock or a shorter timeout suffices only if the wait was shorter than a normal round trip.
         for clue in clues.iter_mut().filter(|clue| matches!(clue.silence, Silence::Clock(_) | Silence::Late)) {
             clue.suffices = self.length() < 2 * self.sim.kernel().usual_latency;
         }
         self.choose(clues)
+    }
+
+    /// For a timeout that no clue explains. It was too short if a healthy network can take as long, or if no fault was
+    /// ever injected.
+    pub fn without_clues(self) -> Blame {
+        let rules = self.sim.failover_rules();
+        let usual_gap = rules.heartbeat + 2 * self.sim.kernel().usual_latency;
+        let is_too_short = rules.timeout <= usual_gap || self.sim.facts().last_fault_at() == 0;
+        Blame { silence: if is_too_short { Silence::Late } else { Silence::Unknown }, ..Blame::default() }
     }
 
     fn length(self) -> Micros {
@@ -121,7 +143,9 @@ impl<'a> Wait<'a> {
         let length = self.length().min(self.sim.failover_rules().timeout);
         clues.retain(|clue| clue.cost > length / 10);
         let best = clues.iter().max_by_key(|clue| {
-            (clue.suffices, clue.cost.min(length), !clue.is_repaired, Reverse(clue.fault.as_ref().map(|it| it.mark)))
+            let injected = clue.fault.as_ref().map(|it| it.mark);
+            let is_prior = injected.is_none_or(|it| it.at <= self.timed_out_at);
+            (clue.suffices, is_prior, clue.cost.min(length), !clue.is_repaired, Reverse(injected))
         })?;
         let is_named = |clue: &&Clue| !best.suffices || clue.fault == best.fault;
         Some(Blame {
@@ -133,15 +157,14 @@ impl<'a> Wait<'a> {
     }
 
     /// One clue for each effect that a fault has had, on either process or on the way from `peer`.
-    fn clues(self, peer: ProcessId, is_reply: bool) -> Vec<Clue<'a>> {
-        let is_two_way = is_reply || self.sim.uses_connections() || self.sim.has_service();
+    fn clues(self, peer: ProcessId, awaited: Awaited) -> Vec<Clue<'a>> {
+        let is_reply = awaited == Awaited::Reply;
+        let is_two_way = awaited != Awaited::Heartbeat || self.sim.uses_connections();
         let links = [(peer, peer), (self.waiter, self.waiter), (peer, self.waiter), (self.waiter, peer)];
         let links = if is_two_way { &links[..] } else { &links[..3] };
         let journal = self.sim.journal();
-        let is_missed = |it: &&Loss| {
-            it.flight.arrives_at >= self.since && links.contains(&(it.flight.message.from, it.flight.message.to))
-        };
-        let lost: Vec<&Loss> = journal.losses().filter(is_missed).collect();
+        let is_missed = |it: &&Loss| links.contains(&(it.flight.message.from, it.flight.message.to));
+        let lost: Vec<&Loss> = journal.losses_since(self.since).filter(is_missed).collect();
         let missed = lost.iter().filter(|it| it.flight.arrives_at <= self.timed_out_at).count().max(1);
         let impaired = links.iter().flat_map(|&(from, to)| {
             journal.impairments(from, to).iter().filter_map(move |it| self.judge_impairment(from, it, is_reply))
@@ -193,8 +216,12 @@ impl<'a> Wait<'a> {
                 let round_trip = if is_two_way { 2 * delay } else { delay };
                 (Silence::Delayed, overlap.min(round_trip), round_trip >= timeout.min(self.intended_length()))
             }
-            Effect::Delayed => (Silence::Delayed, overlap.min(delay), delay >= timeout),
-            Effect::SlowDisk if process != self.waiter => {
+            // A steady delay opens one gap between heartbeats, when the first of them meets it.
+            Effect::Delayed => {
+                let gap_end = began.at.max(tenure_start(sim, process)) + delay;
+                (Silence::Delayed, overlap.min(delay), delay >= timeout && self.since < gap_end)
+            }
+            Effect::SlowDisk if is_reply || process != self.waiter => {
                 (Silence::Disk(process), overlap.min(delay), delay >= timeout)
             }
             Effect::Retimed(_) => (Silence::Late, overlap.min(delay), rules.heartbeat >= rules.timeout),

@@ -11,7 +11,9 @@ use crate::sim::{Fault, Micros, ProcessId, Simulation};
 
 /// When `leader` last took over, before this instant.
 pub fn tenure_start(sim: &dyn Simulation, leader: ProcessId) -> Micros {
-    sim.facts().tenures().iter().rfind(|it| it.process == leader && it.from < sim.now()).map_or(0, |it| it.from)
+    // An open tenure can be far back in the list.
+    let mut tenures = sim.facts().open_tenures().chain(sim.facts().tenures().iter().rev());
+    tenures.find(|it| it.process == leader && it.from < sim.now()).map_or(0, |it| it.from)
 }
 
 /// Why the node of the reaction `first` began its spell without a leader.
@@ -22,13 +24,15 @@ pub fn explain_suspicion(now: Moment, leader: ProcessId, first: &Reaction) -> Op
     let elected_at = tenure_start(sim, leader);
     let wait = Wait::before(sim, suspicion);
     let blame_since = |since| (now.rules.explain_timeout)(Wait { since, ..wait }, leader);
-    // The next heartbeat reassures a node that was merely told to forget its leader.
+    // A node that was told to forget its leader follows it again at the next heartbeat, unless that is kept away.
     let has_forgotten = first.order.as_ref().is_some_and(|it| matches!(it.action.fault, Fault::ForgetLeader(_)));
-    let is_unreassured = has_forgotten && blame_since(first.mark.at).is_some();
+    let misses_heartbeats = has_forgotten && blame_since(first.mark.at).is_some();
     let (problem, mut faults) = match suspicion.means {
         Means::SteppedDown(StepDownCause::Ordered) if node == leader => (Problem::Handover, Faults::default()),
         Means::SteppedDown(cause) if node == leader => (Problem::SteppedDown(cause), Faults::default()),
-        Means::Ordered if first.mark.at > elected_at && !is_unreassured => (Problem::Forced(node), Faults::default()),
+        Means::Ordered if first.mark.at > elected_at && !misses_heartbeats => {
+            (Problem::Forced(node), Faults::default())
+        }
         Means::Started if first.mark.at > elected_at && first.order.is_some() => {
             let crash = stops_since(sim, first.mark.at - 1, node);
             (Problem::Joined(node), crash.filter(|it| it.mark.at > elected_at))
@@ -43,14 +47,18 @@ pub fn explain_suspicion(now: Moment, leader: ProcessId, first: &Reaction) -> Op
         means => {
             // A wait that began under an earlier leader counts from this one's win, but for at least one timeout.
             let since = wait.since.max(elected_at.min(sim.now().saturating_sub(sim.failover_rules().timeout)));
-            // A candidate without a leader is also waiting for an answer.
-            let missed_reply =
-                || Wait { since, ..wait }.for_replies(leader).filter(|_| matches!(means, Means::Leaderless(_)));
-            // Without a clue, the timeout was too short, unless it may go back to a fault of an earlier leader.
-            let is_false_alarm =
-                means.timeout().is_some() && (first.mark.at > elected_at || sim.facts().last_fault_at() == 0);
-            let Blame { silence, mut faults, .. } =
-                blame_since(since).or_else(missed_reply).or(is_false_alarm.then(Blame::default))?;
+            let Blame { silence, mut faults, .. } = match (blame_since(since), means) {
+                (Some(blame), _) => blame,
+                // A candidate without a leader is also waiting for an answer.
+                (None, Means::Leaderless(_)) if let Some(blame) = (Wait { since, ..wait }).for_replies(leader) => blame,
+                (None, _)
+                    if means.timeout().is_some()
+                        && (first.old_leader == Some(leader) || sim.facts().last_fault_at() == 0) =>
+                {
+                    wait.without_clues()
+                }
+                (None, _) => return None,
+            };
             let repairs = awaited_repairs(sim, leader, first, &faults);
             faults.merge(&repairs);
             let has_returned = repairs.all().iter().any(|it| it.mark > first.mark);

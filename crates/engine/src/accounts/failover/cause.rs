@@ -32,6 +32,8 @@ pub enum Problem {
     NoService,
     /// It is connected to this other leader again, in an algorithm without terms.
     Rival(ProcessId),
+    /// It gave way to this node's old messages, although that node no longer led.
+    FormerRival(ProcessId),
     /// An operator asked it to give way.
     Handover,
     /// The voters have changed.
@@ -72,9 +74,11 @@ pub enum Silence {
     Disk(ProcessId),
     /// This process's clock was off.
     Clock(ProcessId),
-    /// Nothing held them up, so the timeout was too short, whether or not an action made it so.
-    #[default]
+    /// The timeout was too short, whether or not an action made it so.
     Late,
+    /// The journal doesn't say.
+    #[default]
+    Unknown,
 }
 
 impl Problem {
@@ -94,7 +98,7 @@ impl Problem {
             Problem::Forced(_) => "forced",
             Problem::Joined(_) => "joined",
             Problem::Returned(_) => "returned",
-            Problem::Outdated(_) => "outdated",
+            Problem::Outdated(_) | Problem::FormerRival(_) => "outdated",
             Problem::Unheard(..) => "unheard",
             Problem::Unanswered(_) => "unanswered",
             Problem::NotPreferred => "not_preferred",

@@ -24,8 +24,8 @@ pub struct Cost {
     pub rejection: Option<LedgerEntry>,
     /// For how long the old leader lacked the replicas to commit. This is no outage as long as it acts as leader.
     pub without_replicas: Micros,
-    /// For how long there had been several leaders, if this failover decided between them.
-    pub ended_overlap: Option<Micros>,
+    /// The time with several leaders, if this failover decided between them.
+    pub ended_overlap: Option<Period>,
     /// The tenure of an old leader that outlasted the win. It counts as ended once that node prevails again.
     pub lingering: Option<Tenure>,
     /// How the old leader gave up its role, unless it crashed or still claims it.
@@ -161,7 +161,7 @@ impl Accounts<'_> {
             rejection: failover.damage.rejection,
             without_replicas: failover.damage.without_replicas
                 + failover.damage.lacks_replica_since.map_or(0, |since| end - since),
-            ended_overlap: overlap.map(|overlap| overlap.length(self.sim.now())),
+            ended_overlap: overlap.copied(),
             outage: facts.outage_periods().total_between(period.from, end),
             lost_writes: failover.damage.lost_writes,
             promotion,

@@ -168,8 +168,7 @@ impl Failover {
 
     /// An obstacle costs no time while the timeout that detects the failure has to run out anyway.
     pub(crate) fn discount_stalls(&mut self, sim: &dyn Simulation, detection: Detection) {
-        // Randomized timeouts last up to twice the shortest one.
-        let is_prompt = sim.now() <= self.began.at + 2 * sim.failover_rules().timeout;
+        let is_prompt = sim.now() <= self.began.at + sim.failover_rules().longest_timeout();
         let Some(timeout) = detection.means.timeout().filter(|_| is_prompt) else { return };
         let own_countdown = sim.inspect(detection.process).leader_expiry.filter(|_| detection.process.is_node());
         let (start, end) = own_countdown.unwrap_or((sim.now().saturating_sub(timeout), sim.now()));

@@ -98,14 +98,16 @@ impl Accounts<'_> {
     pub fn phases_from(self, failover: &Failover, from: Micros) -> Vec<Phase> {
         let until = failover.period().until.unwrap_or(self.sim.now());
         let spans = self.spans(failover, until);
-        let mut times = vec![from, until];
+        let mut times = vec![from, failover.began.at.clamp(from, until), until];
         times.extend(spans.iter().flat_map(|span| [span.from, span.until]).map(|time| time.clamp(from, until)));
         times.sort_unstable();
         times.dedup();
-        // A service moves on to the next node without waiting for another timeout.
-        let gap = if self.sim.has_service() { PhaseKind::Election } else { PhaseKind::Retry };
-        let kind_at =
-            |time| spans.iter().find(|span| (span.from..span.until).contains(&time)).map_or(gap, |span| span.kind);
+        let kind_at = |time| match spans.iter().find(|span| (span.from..span.until).contains(&time)) {
+            Some(span) => span.kind,
+            // A service needs no further timeout, and the campaigns against a working leader aren't told apart.
+            None if self.sim.has_service() || time < failover.began.at => PhaseKind::Election,
+            None => PhaseKind::Retry,
+        };
         let mut phases: Vec<Phase> =
             times.windows(2).map(|pair| Phase { kind: kind_at(pair[0]), from: pair[0], until: pair[1] }).collect();
         join_equal(&mut phases);

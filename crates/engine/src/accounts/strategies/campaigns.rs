@@ -3,7 +3,7 @@
 use crate::accounts::blame::{Blame, Faults, Wait, separating, stopping};
 use crate::accounts::failover::{Attempt, Choice, Defeat, Failover, Head};
 use crate::sim::facts::{Candidacy, Motive, Step, has_purpose};
-use crate::sim::journal::Mark;
+use crate::sim::journal::{Loss, Mark};
 use crate::sim::network::message::{Purpose, Shape};
 use crate::sim::{Flight, FlightState, Node, NodeSet, Note, ProcessId, QuorumKind, Role, Simulation, Term};
 
@@ -182,38 +182,46 @@ fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faults) 
         let reached = (sim.node(node).connected_nodes() & sim.members_of(node).voters).len();
         return (Defeat::NoQuorum(reached), separating(sim, node.into(), sim.members_of(node).voters));
     }
-    let possible = possible_votes(sim, candidacy);
-    let lost: Vec<_> = sim.journal().losses().filter(|it| voter_of(sim, candidacy, &it.flight).is_some()).collect();
-    let unheard: NodeSet = lost.iter().filter_map(|it| voter_of(sim, candidacy, &it.flight)).collect();
-    if !sim.is_quorum(node, possible) && sim.is_quorum(node, possible | unheard) {
-        let are_votes = lost.iter().all(|it| it.flight.message.to == node);
-        let faults = Faults::of(lost.iter().flat_map(|it| &it.fault));
-        return (if are_votes { Defeat::LostVotes(unheard) } else { Defeat::LostMessages(unheard) }, faults);
-    }
     let refusers = |id: &str| -> NodeSet {
         candidacy.refusals.iter().filter(|(_, reason)| reason.0 == id).map(|&(voter, _)| voter).collect()
     };
+    let better_logs = refusers("log_not_up_to_date");
+    let possible = possible_votes(sim, candidacy);
+    if !sim.is_quorum(node, possible) {
+        // A voter that never got the request might have refused a stale log too.
+        let counts = |it: &&Loss| {
+            voter_of(sim, candidacy, &it.flight).is_some() && (better_logs.is_empty() || it.flight.message.to == node)
+        };
+        let lost: Vec<&Loss> = sim.journal().losses_since(candidacy.from).filter(counts).collect();
+        let unheard: NodeSet = lost.iter().filter_map(|it| voter_of(sim, candidacy, &it.flight)).collect();
+        if sim.is_quorum(node, possible | unheard) {
+            let are_votes = lost.iter().all(|it| it.flight.message.to == node);
+            let faults = Faults::of(lost.iter().flat_map(|it| &it.fault));
+            return (if are_votes { Defeat::LostVotes(unheard) } else { Defeat::LostMessages(unheard) }, faults);
+        }
+    }
     let last_term = |node| sim.inspect_from(node, usize::MAX).log_end.map(|end| end.term);
-    let voters = refusers("log_not_up_to_date");
+    let awaited = (sim.node(node).connected_nodes() & sim.members_of(node).voters) - candidacy.refusers();
+    let step = &sim.kernel().facts.step;
+    let has_timed_out = step.process == Some(node) && step.timer().is_some() && sim.is_quorum(node, awaited);
     let is_overtaken =
         sim.nodes().any(|other| other.id() != node && other.hears(node) && other.term() > candidacy.proposed_term());
     let is_rival = |other: Node| other.id() != node && other.role() != Role::Follower && other.term() == candidacy.term;
     let defeat = match candidacy.refusals.first() {
-        _ if !voters.is_empty() => {
-            Defeat::StaleLog { voters, by_term: voters.nodes().all(|it| last_term(it) > last_term(node)) }
-        }
+        _ if !better_logs.is_empty() => Defeat::StaleLog {
+            voters: better_logs,
+            by_term: better_logs.nodes().all(|it| last_term(it) > last_term(node)),
+        },
         _ if !refusers("voted_already").is_empty() => Defeat::Outvoted,
+        _ if has_timed_out => Defeat::Unfinished,
         _ if is_overtaken => Defeat::Preempted,
         Some(&(_, reason)) => Defeat::Refused(refusers(reason.0), reason),
         // Custom code gives no reasons for its refusals.
-        None if sim.nodes().any(is_rival) => Defeat::Outvoted,
-        None => {
-            let wait = Wait::new(sim, node, candidacy.from);
-            let awaited = (sim.node(node).connected_nodes() & sim.members_of(node).voters) - candidacy.votes;
-            let late: Vec<Blame> =
-                awaited.nodes().filter_map(|it| wait.for_replies(it)).filter(|it| it.is_certain).collect();
-            return (Defeat::Unfinished, Blame::together(&late).unwrap_or_default().faults);
-        }
+        None if sim.is_custom() && sim.nodes().any(is_rival) => Defeat::Outvoted,
+        None => Defeat::Unfinished,
     };
-    (defeat, Faults::default())
+    let wait = Wait::new(sim, node, candidacy.from);
+    let silent = (awaited - candidacy.votes).nodes().filter(|_| defeat == Defeat::Unfinished);
+    let late: Vec<Blame> = silent.filter_map(|voter| wait.for_replies(voter)).collect();
+    (defeat, Blame::together(&late).unwrap_or_default().faults)
 }

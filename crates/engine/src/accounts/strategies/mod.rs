@@ -169,9 +169,8 @@ impl Moment<'_> {
     }
 
     /// Whether the `last` failover has only just ended, so that a node that missed its result can still undo it.
-    /// Randomized timeouts last up to twice the shortest one.
     fn is_aftermath(self, last: &Failover) -> bool {
-        let since = self.sim.now().saturating_sub(2 * self.sim.failover_rules().timeout);
+        let since = self.sim.now().saturating_sub(self.sim.failover_rules().longest_timeout());
         last.ended.is_some_and(|ended| ended.at >= since.max(self.sim.facts().last_fault_at()))
     }
 

@@ -58,7 +58,7 @@ impl PhaseRecorder {
         let began = failover.election_start().unwrap_or(failover.began);
         let is_electoral =
             |it: &&Loss| it.flight.sent_at >= began.at && has_purpose(sim, it.flight.message.kind, Purpose::Election);
-        let lost: Vec<&Loss> = sim.journal().losses().filter(is_electoral).collect();
+        let lost: Vec<&Loss> = sim.journal().losses_since(began.at).filter(is_electoral).collect();
         let (defeat, faults) = if lost.is_empty() {
             // Prefer the faults that made the likely winner unreachable.
             let best = highest_id(sim, sim.node(node).connected_nodes()).unwrap_or(node);

@@ -33,10 +33,6 @@ impl Strategy for Ranking {
         if self.continues(now, last, leader, first) {
             return None;
         }
-        let rival = sim.node(leader).known_leader().filter(|&it| it != leader && sim.node(it).is_leader());
-        if let Some(problem) = rival.filter(|_| now.winner.is_none()).map(Problem::Rival) {
-            return Some(Failover::new(sim, Some(leader), blame::failure(now, leader, problem), None));
-        }
         let (cause, detection) = blame::ranking::deposed(now, leader, first);
         let mut failover = Failover::new(sim, Some(leader), cause, detection);
         // A rival can win before the old leader is affected. Its election is part of the failover.
@@ -127,7 +123,7 @@ impl Ranking {
                 && it.old_leader == last.previous
                 && !matches!(problem(), Some(Problem::Unheard(_, Silence::Cut)))
         };
-        let reopens = is_straggler && last.is_reunion()
+        let reopens = is_straggler && matches!(last.cause.problem, Problem::Rival(_) | Problem::FormerRival(_))
             || now.is_aftermath(last) && (last.is_recovery() || first.is_some_and(is_late));
         if reopens {
             Arc::make_mut(last).reopen(sim, first.and_then(|it| it.suspicion));

@@ -147,6 +147,7 @@ impl Service {
 
 /// Records that the service has moved on to `holder`, past any node whose turn it was.
 fn pass_turn(sim: &dyn Simulation, failover: &mut Failover, holder: Option<(ProcessId, Term)>) {
+    let mut passed = Mark::now(sim);
     if let Some(attempt) = failover.attempts.last_mut().filter(|attempt| attempt.defeat.is_none()) {
         let node = attempt.node;
         let since = attempt.began.at.min(sim.now().saturating_sub(sim.failover_rules().timeout));
@@ -159,10 +160,13 @@ fn pass_turn(sim: &dyn Simulation, failover: &mut Failover, holder: Option<(Proc
             return;
         }
         attempt.faults = breaks_since(sim, since, &|from, to| from == node && (to == node || !to.is_node()));
-        attempt.defeat = Some((Mark::now(sim), if has_restarted { Defeat::OldSession } else { Defeat::Unavailable }));
+        // A standby gives up on that node when it sends its own claim.
+        let claim = sim.kernel().facts.step.delivery.filter(|it| Some(it.message.from) == holder.map(|it| it.0));
+        passed = claim.map_or(passed, |it| Mark { at: it.sent_at, event: it.sent_event }).max(attempt.began);
+        attempt.defeat = Some((passed, if has_restarted { Defeat::OldSession } else { Defeat::Unavailable }));
     }
     if let Some((node, term)) = holder {
-        failover.add_attempt(Attempt::new(node, Some(term), Mark::now(sim)));
+        failover.add_attempt(Attempt::new(node, Some(term), passed));
     }
 }
 

@@ -24,7 +24,7 @@ pub(crate) struct Leadership {
     /// The leaders whose term has risen without an election, so that their tenure continues.
     renumbered: NodeSet,
     /// The positions in `tenures` of those that haven't ended.
-    open_tenures: Vec<usize>,
+    pub(super) open_tenures: Vec<usize>,
     /// The totals up to `updated_at`.
     totals: Totals,
     updated_at: Micros,

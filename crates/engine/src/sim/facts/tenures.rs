@@ -34,7 +34,7 @@ impl<'a> Facts<'a> {
 
     /// The tenures that haven't ended, earliest first.
     pub fn open_tenures(self) -> impl DoubleEndedIterator<Item = &'a Tenure> {
-        self.tenures().iter().filter(|tenure| tenure.until.is_none())
+        self.kernel.leadership.open_tenures.iter().map(move |&index| &self.tenures()[index])
     }
 
     /// The tenure of `node` that ended exactly at the time `at`.

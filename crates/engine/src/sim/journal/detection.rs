@@ -41,6 +41,11 @@ impl FailoverRules {
             dismissal: None,
         }
     }
+
+    /// Randomized timeouts last up to twice the shortest one.
+    pub(crate) fn longest_timeout(&self) -> Micros {
+        2 * self.timeout
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -65,9 +65,9 @@ impl Journal {
         self.impairments.iter().flat_map(|(&(from, to), list)| list.iter().map(move |it| (from, to, it)))
     }
 
-    /// The latest losses, oldest first.
-    pub fn losses(&self) -> impl Iterator<Item = &Loss> {
-        self.losses.iter()
+    /// The latest losses of messages that would have arrived from the time `since` on, oldest first.
+    pub fn losses_since(&self, since: Micros) -> impl Iterator<Item = &Loss> {
+        self.losses.range(self.losses.partition_point(|it| it.flight.arrives_at < since)..)
     }
 }
 

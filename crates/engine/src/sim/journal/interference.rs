@@ -1,7 +1,8 @@
 //! Attributes each lost or late message and each slow disk write to the action that changed the network or the disk.
 
-use super::{Culprit, Effect, Loss, append};
-use crate::sim::{FIRST_STORE_KIND, Flight, Kernel, MessageRef, Micros, NetworkConfig, ProcessId};
+use super::{Culprit, Effect, InjectedFault, Journal, Loss, MAX_ENTRIES, append};
+use crate::sim::{END_OF_TIME, FIRST_STORE_KIND, Flight, Kernel, MessageRef, Micros, NetworkConfig, ProcessId};
+use std::sync::Arc;
 
 /// A setting that has an effect only once a message or a write meets it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -12,12 +13,20 @@ pub(in crate::sim) enum ConfigKey {
     Network(u8),
 }
 
+impl Journal {
+    /// The action that has undone a setting, or a standing drop or delay.
+    pub fn reversal_of(&self, fault: &InjectedFault) -> Option<&Arc<InjectedFault>> {
+        self.reversals.iter().find(|(mark, _)| *mark == fault.mark).map(|(_, action)| action)
+    }
+}
+
 impl Kernel {
     pub(in crate::sim) fn journal_config_change(&mut self, key: ConfigKey) {
         if !self.history.is_enabled() {
             return;
         }
-        self.facts.journal.configured_by.insert(key, self.current_action());
+        let previous = self.facts.journal.configured_by.insert(key, self.current_action());
+        self.journal_reversal(previous.flatten());
         // Each lasting delay ends with its messages in flight. If it still applies, the next message renews it.
         for list in self.facts.journal.impairments.values_mut() {
             for impairment in list.iter_mut().filter(|it| it.effect == Effect::Delayed && it.until == Micros::MAX) {
@@ -25,6 +34,13 @@ impl Kernel {
             }
         }
         self.network.forget_journaled_transits();
+    }
+
+    /// Records that the current action ends a `fault` that broke no link.
+    pub(in crate::sim) fn journal_reversal(&mut self, fault: Culprit) {
+        if let Some((fault, action)) = fault.zip(self.current_action()) {
+            append(&mut self.facts.journal.reversals, (fault.mark, action));
+        }
     }
 
     /// The action that set the override `own` if there is one, and otherwise the network's setting.
@@ -51,16 +67,27 @@ impl Kernel {
         self.journal_loss(Loss { flight, fault, rate: if lasts { 1_000_000 } else { 0 } });
     }
 
-    fn journal_loss(&mut self, loss: Loss) {
-        if self.history.is_enabled() && loss.flight.message.kind < FIRST_STORE_KIND {
-            append(&mut self.facts.journal.losses, loss);
+    fn journal_loss(&mut self, mut loss: Loss) {
+        if !self.history.is_enabled() || loss.flight.message.kind >= FIRST_STORE_KIND {
+            return;
         }
+        if loss.flight.arrives_at == END_OF_TIME {
+            loss.flight.arrives_at = self.now;
+        }
+        let losses = &mut self.facts.journal.losses;
+        if losses.len() == MAX_ENTRIES {
+            losses.pop_front();
+        }
+        let earlier = losses.iter().rposition(|it| it.flight.arrives_at <= loss.flight.arrives_at);
+        losses.insert(earlier.map_or(0, |index| index + 1), loss);
     }
 
-    /// Whether an action may have made a message late. This keeps `journal_transit` out of healthy runs.
+    /// Whether a message that has just left says anything new about its link's delay. This keeps `journal_transit` rare.
     #[inline]
-    pub(in crate::sim) fn has_slowdowns(&self) -> bool {
-        self.history.is_enabled() && !(self.facts.journal.configured_by.is_empty() && self.delay_filters.is_empty())
+    pub(in crate::sim) fn is_newly_late(&self, from: ProcessId, to: ProcessId, arrives_at: Micros) -> bool {
+        let transit = arrives_at - self.now;
+        let is_slowest = transit > self.usual_latency && transit > self.network.link(from, to).journaled_transit;
+        (is_slowest || !self.delay_filters.is_empty()) && self.history.is_enabled()
     }
 
     /// Records what delays the message at `index` in `flights`, which has just left.

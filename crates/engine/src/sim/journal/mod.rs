@@ -20,7 +20,7 @@ use std::any::Any;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-/// The journal keeps this many reactions, and as many losses.
+/// The journal keeps this many reactions, and as many losses and reversals.
 const MAX_ENTRIES: usize = 256;
 
 /// The step in which something happened.
@@ -54,10 +54,13 @@ pub struct Journal {
     /// The latest action, unless it failed.
     pub(in crate::sim) action: Culprit,
     impairments: BTreeMap<(ProcessId, ProcessId), Vec<Impairment>>,
+    /// In the order in which they would have arrived.
     losses: VecDeque<Loss>,
     reactions: VecDeque<Reaction>,
     /// The action that last changed each setting.
     configured_by: BTreeMap<ConfigKey, Culprit>,
+    /// The actions that have undone a setting or a standing drop or delay, each with the step of that fault.
+    reversals: VecDeque<(Mark, Arc<InjectedFault>)>,
     detection: Option<Detection>,
     /// The leader on the service's record.
     holder: Option<(ProcessId, Term)>,

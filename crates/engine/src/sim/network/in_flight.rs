@@ -173,7 +173,7 @@ impl Kernel {
         let index = self.allocate_flight(flight);
         if let Some(at) = arrives_at {
             self.queue.push(at, QueueItem::Arrival { flight: index });
-            if self.has_slowdowns() {
+            if self.is_newly_late(from, to, at) {
                 self.journal_transit(index, at);
             }
         }

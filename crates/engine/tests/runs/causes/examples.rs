@@ -48,6 +48,16 @@ fn a_fault_that_suffices_hides_the_ones_that_only_help() {
 }
 
 #[test]
+fn the_controllers_slow_answers_are_not_blamed_for_a_brokers_silence() {
+    let drop = "drop: {kind: beat, from: 1, to: S1, every: true}";
+    for at in ["3s", "9900ms"] {
+        let script =
+            format!("{{at: {at}, link: {{from: S1, to: 1, latency: 2s, one_way: true}}}}, {{at: 10s, {drop}}}");
+        assert_eq!(named(&play("kafka, first_leader: 1", &script, 20), 1), ["drop"], "{script}");
+    }
+}
+
+#[test]
 fn a_fault_that_was_already_running_out_the_timeout_is_named_too() {
     let script = "{at: 8s, link: {from: 1, to: S1, loss: 100%}}, {at: 9700ms, cut: {from: 1, to: S1}}";
     assert_eq!(named(&play("lease, first_leader: 1", script, 15), 1), ["link", "cut"]);

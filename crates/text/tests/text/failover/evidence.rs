@@ -1,8 +1,9 @@
 //! The rows give the times and reasons that the run shows.
 
-use super::helpers::{assert_tells, play};
+use super::helpers::{assert_tells, full_text, latest, play, step_until, words};
 use conclave_engine::sim::facts::Standing;
 use conclave_test_support::cluster::n;
+use conclave_text::failover::tell;
 
 const PATRONI: &str = "lease, nodes: 3, settings: {preset: patroni}, first_leader: 1";
 
@@ -90,10 +91,110 @@ fn only_the_messages_that_would_have_come_in_time_are_counted() {
 }
 
 #[test]
-fn with_several_faults_the_row_says_which_one_its_times_count_from() {
+fn with_several_faults_the_times_say_which_one_they_count_from() {
     let script = "at: 3267ms, link: {from: 3, to: 1, latency: 3s}; at: 3865ms, crash: 2";
+    assert_tells(&play("zab, nodes: 3, seed: 37", script, 5), &["noticed 445 ms after the crash", "before the crash"]);
+
+    let player = play("raft, first_leader: 1", "at: 1s, isolate: 3; at: 3s, heal: true", 5);
+    assert_tells(&player, &["isolated N3 and healed", "ms after the heal"]);
+    assert!(latest(&player).outcome.unwrap().ends_with("ms after the heal"));
+}
+
+#[test]
+fn a_stale_log_is_named_rather_than_a_request_that_would_have_been_refused_too() {
+    let mut player = play("raft", "at: 2s, link: {from: 1, to: 2, loss: 70%}", 2);
+    player.advance(1_200_000);
+    assert_tells(&player, &["refused, because N1's log ends in an older term"]);
+}
+
+#[test]
+fn a_slow_voter_is_named_rather_than_a_refusal_that_left_enough_votes() {
+    let script = "at: 1s, slow_disk: 2, time: [300ms, 400ms]; at: 2s, drop: {kind: heartbeat, from: leader, every: true};\
+        at: 2050ms, crash: 3; at: 4s, heal: true";
     assert_tells(
-        &play("zab, nodes: 3, seed: 37", script, 5),
-        &["noticed after 445 ms", "before the last of those actions"],
+        &play("paxos", script, 6),
+        &["every heartbeat from the leader", "disk latency on N2", "gave up waiting"],
     );
+}
+
+#[test]
+fn a_slow_link_that_makes_the_ring_skip_a_node_is_named_rather_than_a_node_outside_the_ring() {
+    let script = "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3s, drop: {from: 5, every: true}";
+    assert_tells(
+        &play("ring", script, 7),
+        &["The scenario changed the link between N1 and N2", "latency). N3 didn't hear from N4"],
+    );
+}
+
+#[test]
+fn the_old_heartbeats_of_a_crashed_leader_are_no_meeting_of_two_leaders() {
+    let player = play("bully", "at: 2s, link: {from: 5, to: 4, latency: 2s}; at: 5s, crash: 5", 8);
+    assert_tells(&player, &["link between N5 and N4", "N5 had stopped leading"]);
+    assert!(!full_text(&latest(&player)).contains("Two nodes led"));
+}
+
+#[test]
+fn two_leaders_meet_through_the_action_that_ended_the_loss_of_their_messages() {
+    for cluster in ["bully", "ring"] {
+        for (fault, repair, words) in [
+            ("drop: {from: 5, every: true}", "heal: true", "healed the network"),
+            ("tune: {network.loss: 100%}", "tune: {network.loss: 0%}", " 0%"),
+        ] {
+            let mut player = play(cluster, &format!("at: 3s, {fault}; at: 9s, {repair}"), 9);
+            step_until(&mut player, |sim| sim.accounts().latest_failover().unwrap().is_reunion());
+            assert_tells(&player, &[words, "came into contact"]);
+            assert_eq!(player.sim().accounts().latest_failover().unwrap().since.at, 9_000_000, "{cluster}, {fault}");
+        }
+    }
+}
+
+#[test]
+fn a_leader_that_gave_way_has_not_prevailed() {
+    let player = play("bully", "at: 2s, link: {from: 5, to: 4, loss: 80%}; at: 2100ms, cut: {from: 5, to: 1}", 20);
+    let sim = player.sim();
+    let reunions = sim.accounts().failovers().iter().filter(|it| it.is_reunion() && it.winner() == Some(n(4)));
+    let outcomes: Vec<String> = reunions.filter_map(|it| tell(&words(&player), sim, it).outcome).collect();
+    assert!(!outcomes.is_empty() && outcomes.iter().all(|it| it.starts_with("N4 leads again")), "{outcomes:?}");
+}
+
+#[test]
+fn the_node_that_missed_the_heartbeats_is_the_one_that_noticed() {
+    let player = play("raft, seed: 32", "at: 1266ms, drop: {from: 2, every: true}; at: 1403ms, isolate: 1", 3);
+    assert_tells(&player, &["N4 didn't hear from N2", "N4 noticed"]);
+}
+
+#[test]
+fn a_fault_that_came_after_the_timeout_is_not_its_cause() {
+    let script = "at: 1385ms, isolate: 5; at: 1958ms, heal: true; at: 1976ms, drop: {from: 1, every: true}";
+    assert_tells(&play("raft, seed: 188", script, 3), &["isolated N5 and healed the network. N5 had timed out"]);
+}
+
+#[test]
+fn a_standby_does_not_wait_for_the_node_whose_lease_it_is_taking() {
+    let player = play("lease", "at: 5s, drift: 1, rate: +900%; at: 30s, link: {from: 1, to: S1, loss: 90%}", 37);
+    assert_tells(&player, &["last lease update", "N1 was chosen, but never took over", "N4 acquired"]);
+    assert!(!latest(&player).describe_phases().contains("Waiting for N1"));
+}
+
+#[test]
+fn a_timeout_is_called_too_short_only_if_a_healthy_network_can_exceed_it() {
+    let mut player = play("raft, settings: {election_timeout: [52ms, 60ms]}", "at: 100ms, drift: 1, rate: +1ppm", 1);
+    step_until(&mut player, |sim| sim.accounts().latest_failover().unwrap().cause.problem.id() == "unheard");
+    assert_tells(&player, &["The timeout was too short"]);
+
+    let script = "at: 3s, slow_disk: S1, time: 3s; at: 3s, slow_disk: S2, time: 3s; at: 3s, slow_disk: S3, time: 3s;\
+        at: 4s, isolate: leader; at: 5500ms, heal: true";
+    let player = play("zookeeper", script, 20);
+    for failover in player.sim().accounts().failovers() {
+        assert!(!full_text(&tell(&words(&player), player.sim(), failover)).contains("too short"));
+    }
+}
+
+#[test]
+fn the_reason_for_a_silence_comes_from_a_named_fault() {
+    let script = "at: 5s, crash: 5; at: 6s, link: {from: 1, to: 2, latency: 200ms}; at: 7s, link: {from: 1, to: 3, loss: 100%};\
+        at: 10s, link: {from: 4, to: 1, loss: 100%, one_way: true}";
+    let player = play("raft, settings: {preset: etcd}, first_leader: 1", script, 14);
+    let cause = &latest(&player).rows[0];
+    assert!(!cause.title.contains("latency") && cause.text.ends_with("messages were lost."), "{cause:?}");
 }

@@ -39,6 +39,10 @@ pub fn step_until(player: &mut Player, condition: impl Fn(&dyn Simulation) -> bo
     assert!(condition(player.sim()), "timed out");
 }
 
+pub fn latest(player: &Player) -> Account {
+    tell(&words(player), player.sim(), player.sim().accounts().latest_failover().unwrap())
+}
+
 pub fn full_text(account: &Account) -> String {
     account.rows.iter().map(Row::in_full).collect::<Vec<_>>().join("\n")
 }
@@ -47,7 +51,7 @@ pub fn full_text(account: &Account) -> String {
 #[track_caller]
 pub fn assert_tells(player: &Player, parts: &[&str]) {
     assert_well_formed(player);
-    let text = full_text(&tell(&words(player), player.sim(), player.sim().accounts().latest_failover().unwrap()));
+    let text = full_text(&latest(player));
     let mut rest = text.as_str();
     for part in parts {
         let Some((_, after)) = rest.split_once(part) else { panic!("no \"{part}\" in its place in:\n{text}") };

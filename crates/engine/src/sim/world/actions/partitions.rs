@@ -98,8 +98,9 @@ impl<P: Protocol> World<P> {
                 self.set_link_cut(from, to, false);
             }
         }
-        self.kernel.drop_filters.clear();
-        self.kernel.delay_filters.clear();
+        let drops = std::mem::take(&mut self.kernel.drop_filters).into_iter().map(|filter| filter.action);
+        let delays = std::mem::take(&mut self.kernel.delay_filters).into_iter().map(|filter| filter.action);
+        drops.chain(delays).for_each(|fault| self.kernel.journal_reversal(fault));
         self.kernel.network.isolated.clear();
         self.clear_groups_if_healed();
         Ok(())

@@ -1,0 +1,37 @@
+//! Gives the times of a failover, and says from which moment they count.
+
+use super::Teller;
+use crate::formatting::{format_duration, printed_span};
+use crate::t;
+use conclave_engine::accounts::failover::Mark;
+
+impl Teller<'_> {
+    pub(super) fn time_until(&self, mark: Mark) -> String {
+        format_duration(printed_span(self.failover.since.at, mark.at))
+    }
+
+    /// Such as "after 250 ms", or "250 ms after the heal" where the reader could count from another moment.
+    pub(super) fn after(&self, mark: Mark) -> String {
+        let time = self.time_until(mark);
+        match self.origin() {
+            Some(origin) => t!("failover-after-origin", time, origin),
+            None => t!("failover-after", time),
+        }
+    }
+
+    /// The moment from which the times count. `None` if the cause names no fault before it.
+    pub(super) fn origin(&self) -> Option<String> {
+        let since = self.failover.since;
+        let faults = self.failover.cause.faults.all();
+        faults.first().filter(|it| it.mark.at < since.at)?;
+        let id = match faults.iter().find(|it| it.mark == since).map(|it| it.action.fault.id()) {
+            Some(id) if faults.iter().any(|it| it.mark.at != since.at && it.action.fault.id() == id) => "other",
+            Some(id) => id,
+            None if self.sim.accounts().failovers().iter().any(|it| it.began < since && it.ended == Some(since)) => {
+                "failover"
+            }
+            None => return None,
+        };
+        Some(t!("failover-origin", id))
+    }
+}
