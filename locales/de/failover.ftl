@@ -26,12 +26,15 @@ failover-rows = Der Failover, Schritt für Schritt
 failover-show-all = Alle Schritte
 failover-show-less = Weniger
 failover-details = Details
+failover-at-once = sofort
 failover-after = nach { $time }
 failover-after-origin = { $time } nach { $origin }
 failover-origin =
     { $id ->
         [only] dem Fehler
         [failover] dem vorigen Failover
+        [silence] Beginn der Stille
+        [reaction] der ersten Reaktion
         [crash] dem Absturz
         [pause] dem Anhalten
         [isolate] der Isolierung
@@ -45,13 +48,12 @@ failover-origin =
         [restart] dem Neustart
        *[other] der letzten Aktion
     }
-# $after is one of the two phrases above.
+# $after is one of the three phrases above.
 failover-outcome = { $node } übernahm { $after }
 failover-outcome-first = { $node } wurde { $after } der erste Leader
 failover-outcome-again = { $node } führt { $after } wieder
 failover-outcome-recovered = { $node } ist { $after } zurück
 failover-outcome-reunited = { $node } setzte sich { $after } durch
-failover-outcome-at-once = { $node } übernahm sofort
 
 ## What broke
 
@@ -104,8 +106,16 @@ failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung 
 failover-problem-forced = { $leader } war gesund, aber das löste eine Wahl aus.
 failover-problem-joined = { $leader } war gesund, aber { $node } forderte ihn heraus.
 failover-problem-returned = { $node } hatte inzwischen einen Timeout und forderte { $leader } nach der Rückkehr heraus.
-failover-problem-unheard = { $node } hörte nicht rechtzeitig von { $leader }
-failover-problem-unanswered = { $leader } bekam nicht rechtzeitig Antwort
+failover-problem-unheard =
+    { $has_closed ->
+        [true] { $node } verlor die Verbindung zu { $leader }
+       *[false] { $node } hörte nicht rechtzeitig von { $leader }
+    }
+failover-problem-unanswered =
+    { $service ->
+        [queue] { $leader } verlor den Kontakt zu ZooKeeper
+       *[other] { $leader } bekam nicht rechtzeitig Antwort
+    }
 failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
 failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
 failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
@@ -134,6 +144,7 @@ failover-silence-clock = die Uhr von { $node } ging falsch
 failover-noticed = { $node } bemerkte es { $after }
 failover-noticed-silence = Timeout bei { $node } nach { $time } Stille
 failover-went-first = { $node } begann nach { $time }
+failover-gave-way = { $node } gab { $after } auf
 failover-reacted = { $node } reagierte zuerst
 failover-continued = { $node } setzte die vorige Wahl fort
 failover-acted = { $node } wartete auf keinen Timeout
@@ -145,7 +156,7 @@ failover-means-timeout =
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
-failover-means-yielded = Er erfuhr, dass auch { $rival } führt, und gab nach.
+failover-means-yielded = Er erfuhr, dass auch { $rival } führt.
 failover-means-challenged = Er erfuhr, dass { $rival } mit niedrigerer ID führt, und forderte ihn heraus.
 failover-means-started = Er beginnt gleich nach dem Start eine Wahl.
 failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
@@ -255,7 +266,11 @@ failover-defeat-split = { $rivals } teilten sich{ $in_term } die Stimmen, sodass
 failover-defeat-preempted = { $node } wurde überholt ({ $term_word } zu niedrig)
 failover-defeat-refused = { $node } bekam von { $voters } eine Absage: { $reason }
 failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
-failover-defeat-unseated = { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
+failover-defeat-unseated =
+    { $has_terms ->
+        [true] { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
+       *[false] ein Knoten verpasste den Sieg von { $node } und begann eine neue Wahl
+    }
 failover-defeat-no-quorum =
     { $nodes } { $count ->
         [one] erreichte
@@ -497,7 +512,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
 failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
 failover-cost-other-winners = { $nodes } beanspruchten jeweils den Sieg
-failover-cost-late-outage = Nach dem Ende des alten Leaders arbeitete { $time } lang keiner.
+failover-cost-late-outage = Der Cluster war die letzten { $time } ohne Leader.
 
 ## Where the time went
 
@@ -521,6 +536,7 @@ failover-phase =
         [led] Ein Leader war aktiv
         [expiry] Warten auf Ablauf
         [timeout] Warten auf Timeout
+        [rivalry] Zwei Leader
         [startup] Start
         [service] Warten auf den Dienst
         [tick] Prüfen und Löschen

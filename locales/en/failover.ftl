@@ -26,12 +26,15 @@ failover-rows = The failover, step by step
 failover-show-all = All steps
 failover-show-less = Less
 failover-details = Details
+failover-at-once = at once
 failover-after = after { $time }
 failover-after-origin = { $time } after { $origin }
 failover-origin =
     { $id ->
         [only] the fault
         [failover] the previous failover
+        [silence] the silence began
+        [reaction] the first reaction
         [crash] the crash
         [pause] the pause
         [isolate] the isolation
@@ -45,13 +48,12 @@ failover-origin =
         [restart] the restart
        *[other] the last action
     }
-# $after is one of the two phrases above.
+# $after is one of the three phrases above.
 failover-outcome = { $node } took over { $after }
 failover-outcome-first = { $node } became the first leader { $after }
 failover-outcome-again = { $node } leads again { $after }
 failover-outcome-recovered = { $node } recovered { $after }
 failover-outcome-reunited = { $node } prevailed { $after }
-failover-outcome-at-once = { $node } took over at once
 
 ## What broke
 
@@ -104,8 +106,16 @@ failover-problem-reconfigured = The new membership interrupted { $leader }'s lea
 failover-problem-forced = { $leader } was healthy, but that started an election.
 failover-problem-joined = { $leader } was healthy, but { $node } challenged it.
 failover-problem-returned = { $node } had timed out meanwhile, and came back to challenge { $leader }.
-failover-problem-unheard = { $node } didn't hear from { $leader } in time
-failover-problem-unanswered = { $leader } got no answer in time
+failover-problem-unheard =
+    { $has_closed ->
+        [true] { $node } lost its connection to { $leader }
+       *[false] { $node } didn't hear from { $leader } in time
+    }
+failover-problem-unanswered =
+    { $service ->
+        [queue] { $leader } lost contact with ZooKeeper
+       *[other] { $leader } got no answer in time
+    }
 failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
 failover-problem-unknown = { $leader } was running and connected at the time.
 failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
@@ -134,6 +144,7 @@ failover-silence-clock = { $node }'s clock ran at the wrong rate
 failover-noticed = { $node } noticed { $after }
 failover-noticed-silence = { $node } timed out after { $time } of silence
 failover-went-first = { $node } acted after { $time }
+failover-gave-way = { $node } gave way { $after }
 failover-reacted = { $node } reacted first
 failover-continued = { $node } continued the previous election
 failover-acted = { $node } didn't wait for a timeout
@@ -145,7 +156,7 @@ failover-means-timeout =
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
-failover-means-yielded = It heard that { $rival } leads too, and gave way.
+failover-means-yielded = It heard that { $rival } leads too.
 failover-means-challenged = It heard that { $rival } leads with a lower ID, and challenged it.
 failover-means-started = It begins an election as soon as it starts.
 failover-means-ordered = It was told to act at once.
@@ -255,7 +266,11 @@ failover-defeat-split = { $rivals } split the vote{ $in_term }, so no candidate 
 failover-defeat-preempted = a higher { $term_word } overtook { $node }'s
 failover-defeat-refused = { $voters } refused { $node }: { $reason }
 failover-defeat-unfinished = { $node } gave up waiting for a result
-failover-defeat-unseated = { $node } won, but a rival's higher { $term_word } unseated it
+failover-defeat-unseated =
+    { $has_terms ->
+        [true] { $node } won, but a rival's higher { $term_word } unseated it
+       *[false] a node that hadn't heard of { $node }'s win started another election
+    }
 failover-defeat-no-quorum =
     { $nodes } could { $count ->
         [one] reach
@@ -497,7 +512,7 @@ failover-cost-lingers =
 failover-cost-lingered = { $leader } stepped down { $time } after that win: { $reason }.
 failover-cost-overlap = Two nodes led at once for { $time }.
 failover-cost-other-winners = { $nodes } each claimed the win
-failover-cost-late-outage = The cluster was leaderless for { $time } after the old leader stopped.
+failover-cost-late-outage = The cluster was leaderless for the last { $time }.
 
 ## Where the time went
 
@@ -521,6 +536,7 @@ failover-phase =
         [led] A leader was active
         [expiry] Waiting for expiry
         [timeout] Waiting for a timeout
+        [rivalry] Two leaders
         [startup] Starting up
         [service] Waiting for the service
         [tick] Check and deletion

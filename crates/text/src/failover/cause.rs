@@ -4,7 +4,7 @@ use super::{Row, RowKind, Teller};
 use crate::formatting::format_node_set;
 use crate::lookup::sentence_case;
 use crate::t;
-use conclave_engine::accounts::failover::{Mark, Problem, Silence};
+use conclave_engine::accounts::failover::{Mark, Means, Problem, Silence};
 
 impl Teller<'_> {
     pub(super) fn cause(&self) -> Row {
@@ -41,6 +41,11 @@ impl Teller<'_> {
     fn describe_problem(&self) -> String {
         let leader = self.old_leader();
         let service = self.service;
+        let has_closed = |process| {
+            self.failover
+                .detection
+                .is_some_and(|it| it.process == process && matches!(it.means, Means::ConnectionClosed(_)))
+        };
         match self.failover.cause.problem {
             Problem::Startup => t!("failover-problem-startup").into(),
             Problem::Crashed | Problem::Paused => t!("failover-problem-stopped", service, leader),
@@ -55,10 +60,11 @@ impl Teller<'_> {
             Problem::Forced(_) => t!("failover-problem-forced", leader),
             Problem::Joined(node) => t!("failover-problem-joined", leader, node),
             Problem::Returned(node) => t!("failover-problem-returned", leader, node),
-            Problem::Unheard(process, silence) => {
-                with_reason(t!("failover-problem-unheard", leader, node = self.name(process)), silence)
-            }
-            Problem::Unanswered(silence) => with_reason(t!("failover-problem-unanswered", leader), silence),
+            Problem::Unheard(process, silence) => with_reason(
+                t!("failover-problem-unheard", leader, node = self.name(process), has_closed = has_closed(process)),
+                silence,
+            ),
+            Problem::Unanswered(silence) => with_reason(t!("failover-problem-unanswered", leader, service), silence),
             Problem::Outdated(node) => t!("failover-problem-outdated", node),
             Problem::NotPreferred => t!("failover-problem-not-preferred", leader),
             Problem::SteppedDown(_) | Problem::Displaced => t!("failover-problem-unknown", leader),

@@ -10,10 +10,11 @@ impl Teller<'_> {
         format_duration(printed_span(self.failover.since.at, mark.at))
     }
 
-    /// Such as "after 250 ms", or "250 ms after the heal" where the reader could count from another moment.
+    /// Such as "at once" or "after 250 ms", or "250 ms after the heal" where the reader could count from another moment.
     pub(super) fn after(&self, mark: Mark) -> String {
         let time = self.time_until(mark);
         match self.origin() {
+            _ if printed_span(self.failover.since.at, mark.at) == 0 => t!("failover-at-once").into(),
             Some(origin) => t!("failover-after-origin", time, origin),
             None => t!("failover-after", time),
         }
@@ -30,7 +31,8 @@ impl Teller<'_> {
             None if self.sim.accounts().failovers().iter().any(|it| it.began < since && it.ended == Some(since)) => {
                 "failover"
             }
-            None => return None,
+            None if self.failover.detection.is_some_and(|it| it.timer_set == Some(since)) => "silence",
+            None => "reaction",
         };
         Some(t!("failover-origin", id))
     }

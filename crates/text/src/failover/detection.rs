@@ -14,6 +14,9 @@ impl Teller<'_> {
         let title = match detection.means {
             Means::AlreadyElecting => t!("failover-continued", node),
             Means::Ordered | Means::Started | Means::Rebalance => t!("failover-acted", node),
+            Means::Rival(_) | Means::SteppedDown(_) if self.failover.is_reunion() => {
+                t!("failover-gave-way", node, after = self.after(detection.mark))
+            }
             _ if detection.mark.at <= self.failover.since.at => t!("failover-reacted", node),
             _ if self.failover.previous.is_none() => {
                 t!("failover-went-first", node, time = self.time_until(detection.mark))

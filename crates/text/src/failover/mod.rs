@@ -183,7 +183,6 @@ impl Teller<'_> {
             _ if matches!(win.choice, Choice::Recovered(_)) => t!("failover-outcome-recovered", node, after),
             _ if self.failover.is_reunion() && has_held_out => t!("failover-outcome-reunited", node, after),
             Some(previous) if previous == node => t!("failover-outcome-again", node, after),
-            Some(_) if self.failover.period().length(self.sim.now()) == 0 => t!("failover-outcome-at-once", node),
             Some(_) => t!("failover-outcome", node, after),
         })
     }

@@ -34,6 +34,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
         }
     };
     let phase = match kind {
+        PhaseKind::Detection if failover.is_reunion() => "rivalry",
         PhaseKind::Detection if has_timeout && sim.has_service() => "expiry",
         PhaseKind::Detection if has_timeout => "timeout",
         PhaseKind::Detection if failover.previous.is_none() => "startup",

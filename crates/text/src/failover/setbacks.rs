@@ -138,7 +138,12 @@ impl Teller<'_> {
                     reason = self.words.name("reason", reason.0)
                 )
             }
-            Defeat::Unseated => t!("failover-defeat-unseated", node, term_word = self.words.term_word()),
+            Defeat::Unseated => t!(
+                "failover-defeat-unseated",
+                node,
+                has_terms = self.sim.has_terms(),
+                term_word = self.words.term_word()
+            ),
             Defeat::Unfinished => t!("failover-defeat-unfinished", node),
         };
         self.because_of(faults, &clause)

@@ -221,9 +221,7 @@ impl<'a> Wait<'a> {
                 let gap_end = began.at.max(tenure_start(sim, process)) + delay;
                 (Silence::Delayed, overlap.min(delay), delay >= timeout && self.since < gap_end)
             }
-            Effect::SlowDisk if is_reply || process != self.waiter => {
-                (Silence::Disk(process), overlap.min(delay), delay >= timeout)
-            }
+            Effect::SlowDisk => (Silence::Disk(process), overlap.min(delay), delay >= timeout),
             Effect::Retimed(_) => (Silence::Late, overlap.min(delay), rules.heartbeat >= rules.timeout),
             // A fast waiter or a slow sender stretches the gap between two heartbeats, as the waiter measures it.
             Effect::Drift(ppm) if (ppm > 0) == (process == self.waiter) => {
@@ -231,7 +229,7 @@ impl<'a> Wait<'a> {
                 let gap = rules.heartbeat * rate.max(MILLION) / rate.min(MILLION);
                 (Silence::Clock(process), overlap.min(gap - rules.heartbeat), gap >= timeout)
             }
-            Effect::Drift(_) | Effect::SlowDisk => return None,
+            Effect::Drift(_) => return None,
         };
         Some(Clue { fault, silence, cost, suffices, is_repaired: until <= sim.now() })
     }

@@ -201,23 +201,26 @@ fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faults) 
         }
     }
     let last_term = |node| sim.inspect_from(node, usize::MAX).log_end.map(|end| end.term);
-    let awaited = (sim.node(node).connected_nodes() & sim.members_of(node).voters) - candidacy.refusers();
+    let taken = refusers("voted_already");
+    let connected = sim.node(node).connected_nodes();
+    let awaited = (connected & sim.members_of(node).voters) - candidacy.refusers();
     let step = &sim.kernel().facts.step;
     let has_timed_out = step.process == Some(node) && step.timer().is_some() && sim.is_quorum(node, awaited);
     let is_overtaken =
         sim.nodes().any(|other| other.id() != node && other.hears(node) && other.term() > candidacy.proposed_term());
-    let is_rival = |other: Node| other.id() != node && other.role() != Role::Follower && other.term() == candidacy.term;
+    let is_rival =
+        |other: Node| other.id() != node && other.role() != Role::Follower && other.term() == candidacy.proposed_term();
     let defeat = match candidacy.refusals.first() {
         _ if !better_logs.is_empty() => Defeat::StaleLog {
             voters: better_logs,
             by_term: better_logs.nodes().all(|it| last_term(it) > last_term(node)),
         },
-        _ if !refusers("voted_already").is_empty() => Defeat::Outvoted,
+        Some(_) if taken == candidacy.refusers() || !sim.is_quorum(node, connected - taken) => Defeat::Outvoted,
         _ if has_timed_out => Defeat::Unfinished,
         _ if is_overtaken => Defeat::Preempted,
         Some(&(_, reason)) => Defeat::Refused(refusers(reason.0), reason),
-        // Custom code gives no reasons for its refusals.
-        None if sim.is_custom() && sim.nodes().any(is_rival) => Defeat::Outvoted,
+        // Custom code gives no reasons for its refusals, and a pre-candidate yields to a candidate without any.
+        None if sim.nodes().any(is_rival) => Defeat::Outvoted,
         None => Defeat::Unfinished,
     };
     let wait = Wait::new(sim, node, candidacy.from);

@@ -3,7 +3,7 @@
 use super::Strategy;
 use crate::accounts::Moment;
 use crate::accounts::blame::{self, explain_suspicion, separating, tenure_start};
-use crate::accounts::failover::{Failover, Obstacle, OtherWinner, Problem, Silence, Win};
+use crate::accounts::failover::{Attempt, Failover, Obstacle, OtherWinner, Problem, Silence, Win};
 use crate::sim::journal::{Detection, Means, Reaction};
 use crate::sim::{ProcessId, Role, Simulation};
 use std::sync::Arc;
@@ -117,16 +117,19 @@ impl Ranking {
         let ended = last.ended.unwrap_or_default();
         let is_straggler = now.winner.is_none() && now.step.delivery.is_some_and(|flight| flight.sent_at <= ended.at);
         // The announcement was still on its way when another node gave up on the previous leader.
-        let is_late = |it: &Reaction| {
-            let problem = || explain_suspicion(now, leader, it).map(|cause| cause.problem);
-            it.old_leader != Some(leader)
-                && it.old_leader == last.previous
-                && !matches!(problem(), Some(Problem::Unheard(_, Silence::Cut)))
-        };
+        let late = first.filter(|it| it.old_leader != Some(leader) && it.old_leader == last.previous);
+        let cause = late.and_then(|it| explain_suspicion(now, leader, it));
+        let is_late =
+            late.is_some() && !matches!(cause.as_ref().map(|it| it.problem), Some(Problem::Unheard(_, Silence::Cut)));
         let reopens = is_straggler && matches!(last.cause.problem, Problem::Rival(_) | Problem::FormerRival(_))
-            || now.is_aftermath(last) && (last.is_recovery() || first.is_some_and(is_late));
+            || now.is_aftermath(last) && (last.is_recovery() || is_late);
         if reopens {
-            Arc::make_mut(last).reopen(sim, first.and_then(|it| it.suspicion));
+            let last = Arc::make_mut(last);
+            if let Some(began) = last.election_start().filter(|_| is_late && !last.is_recovery()) {
+                let faults = cause.map(|it| it.faults).unwrap_or_default();
+                last.add_attempt(Attempt { faults, ..Attempt::new(leader, None, began) });
+            }
+            last.reopen(sim, first.and_then(|it| it.suspicion));
         }
         reopens
     }

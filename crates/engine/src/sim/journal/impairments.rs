@@ -17,7 +17,7 @@ pub enum Effect {
     Resent,
     /// Messages took longer.
     Delayed,
-    /// Disk writes took longer.
+    /// Messages waited for their sender's disk.
     SlowDisk,
     /// The process's clock runs fast by this many parts per million.
     Drift(i32),
@@ -31,9 +31,9 @@ pub struct Impairment {
     pub effect: Effect,
     pub fault: Culprit,
     pub began: Mark,
-    /// When it was repaired, or when the last message or write that it delayed is through. `Micros::MAX` while it lasts.
+    /// When it was repaired, or when the last message that it delayed is through. `Micros::MAX` while it lasts.
     pub until: Micros,
-    /// The most that it has moved a message, disk write or timer.
+    /// The most that it has moved a message or a timer.
     pub delay: Micros,
     pub repair: Culprit,
 }

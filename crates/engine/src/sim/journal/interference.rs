@@ -1,10 +1,10 @@
-//! Attributes each lost or late message and each slow disk write to the action that changed the network or the disk.
+//! Attributes each lost or late message to the action that changed the network or the disk.
 
 use super::{Culprit, Effect, InjectedFault, Journal, Loss, MAX_ENTRIES, append};
 use crate::sim::{END_OF_TIME, FIRST_STORE_KIND, Flight, Kernel, MessageRef, Micros, NetworkConfig, ProcessId};
 use std::sync::Arc;
 
-/// A setting that has an effect only once a message or a write meets it.
+/// A setting that has an effect only once a message meets it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(in crate::sim) enum ConfigKey {
     Link(ProcessId, ProcessId),
@@ -129,11 +129,13 @@ impl Kernel {
         self.impair((from, to), Effect::Resent, fault, delay, until);
     }
 
-    pub(in crate::sim) fn journal_disk_write(&mut self, slot: usize, latency: Micros) {
-        let process = self.topology.process_at(slot);
-        let own = (self.runtimes[slot].disk != Default::default()).then_some(ConfigKey::Disk(process));
+    /// Records that a message to `to` has to wait for the disk of its sender.
+    pub(in crate::sim) fn journal_disk_wait(&mut self, slot: usize, to: ProcessId) {
+        let from = self.topology.process_at(slot);
+        let own = (self.runtimes[slot].disk != Default::default()).then_some(ConfigKey::Disk(from));
         if let fault @ Some(_) = self.set_by(own, NetworkConfig::DISK_KEY) {
-            self.impair((process, process), Effect::SlowDisk, fault, latency, self.now + latency);
+            let until = self.runtimes[slot].disk_free_at;
+            self.impair((from, to), Effect::SlowDisk, fault, until.saturating_sub(self.now), until);
         }
     }
 }

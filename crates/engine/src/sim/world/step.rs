@@ -209,6 +209,7 @@ impl<P: Protocol> World<P> {
                 Effect::Send { to, message, after } => match after {
                     Some(write_id) if self.pending_io[slot].is_pending(write_id) => {
                         let rule = self.kernel.rule();
+                        self.kernel.journal_disk_wait(slot, to);
                         self.pending_io[slot].held.push(HeldMessage { write_id, to, message, rule });
                     }
                     _ => self.send(slot, to, message),
@@ -248,7 +249,6 @@ impl<P: Protocol> World<P> {
         runtime.disk_free_at = runtime.disk_free_at.max(self.kernel.now + latency);
         let item = QueueItem::DiskWrite { slot: slot as u8, incarnation: runtime.incarnation };
         self.kernel.queue.push(runtime.disk_free_at, item);
-        self.kernel.journal_disk_write(slot, latency);
         let cause = self.kernel.step_event();
         self.pending_io[slot].writes.push_back((write_id, record, cause));
     }

@@ -58,6 +58,13 @@ fn the_controllers_slow_answers_are_not_blamed_for_a_brokers_silence() {
 }
 
 #[test]
+fn a_slow_disk_is_blamed_only_if_messages_waited_for_it() {
+    let script = "{at: 5s, slow_disk: 1, time: 9s}, {at: 5200ms, request: x=1}, {at: 9s, cut: {from: 1, to: 2}}";
+    assert_eq!(named(&play("raft, first_leader: 1", script, 10), 1), ["cut"]);
+    assert_eq!(named(&play("raft, settings: {preset: etcd}, first_leader: 1", script, 10), 1), ["slow_disk"]);
+}
+
+#[test]
 fn a_fault_that_was_already_running_out_the_timeout_is_named_too() {
     let script = "{at: 8s, link: {from: 1, to: S1, loss: 100%}}, {at: 9700ms, cut: {from: 1, to: S1}}";
     assert_eq!(named(&play("lease, first_leader: 1", script, 15), 1), ["link", "cut"]);

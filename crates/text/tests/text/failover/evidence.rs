@@ -198,3 +198,23 @@ fn the_reason_for_a_silence_comes_from_a_named_fault() {
     let cause = &latest(&player).rows[0];
     assert!(!cause.title.contains("latency") && cause.text.ends_with("messages were lost."), "{cause:?}");
 }
+
+#[test]
+fn a_candidate_that_a_higher_term_overtook_did_not_split_the_vote() {
+    let script = "at: 1s, drift: 3, rate: +20%; at: 1500ms, slow_disk: 4, time: 40ms;\
+        at: 2s, link: {from: leader, to: 1, latency: 400ms}; at: 2050ms, crash: 5";
+    assert_tells(&play("raft", script, 3), &["attempts failed", "N4's higher term overtook N3's"]);
+}
+
+#[test]
+fn a_win_that_a_second_election_undid_is_a_failed_attempt() {
+    let player = play("ring", "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3200ms, crash: leader", 8);
+    assert_tells(&player, &["N4 led only briefly", "link between N1 and N2", "started another election", "N4 won"]);
+}
+
+#[test]
+fn a_closed_connection_is_not_called_a_timeout() {
+    assert_tells(&play("zookeeper", "at: 3s, crash: S3", 5), &["N2 lost contact with ZooKeeper, because S3"]);
+    let player = play("zab, nodes: 3", "at: 3s, crash: 1; at: 4s, drop: {from: 3, to: 2}", 6);
+    assert_tells(&player, &["N2 lost its connection to N3", "needed no timeout"]);
+}
