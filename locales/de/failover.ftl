@@ -99,7 +99,11 @@ failover-problem-no-service =
         [database] { $leader } konnte den Leader-Key nicht mehr erneuern.
        *[lock] { $leader } konnte seine Lease nicht mehr erneuern.
     }
-failover-problem-rival = Die Leader { $leader } und { $rival } kamen in Kontakt.
+failover-problem-rival =
+    { $is_repair ->
+        [true] Die Leader { $leader } und { $rival } kamen in Kontakt.
+       *[false] Die Leader { $leader } und { $rival } waren getrennt, bis eine Nachricht durchkam.
+    }
 failover-problem-former-rival = { $rival } führte nicht mehr, aber seine alten Nachrichten erreichten { $leader } noch.
 failover-problem-handover = Nichts fiel aus: Es war eine geplante Übergabe.
 failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung von { $leader }.
@@ -119,6 +123,7 @@ failover-problem-unanswered =
 failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
 failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
 failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
+failover-problem-skipped = { $node } antwortete zu spät, also übersprang ihn das Ergebnis der letzten Wahl.
 failover-gave-up =
     { $service ->
         [database] Er begann { $time } später, sich selbst herabzustufen.

@@ -99,7 +99,11 @@ failover-problem-no-service =
         [database] { $leader } could no longer renew the leader key.
        *[lock] { $leader } could no longer renew its lease.
     }
-failover-problem-rival = Leaders { $leader } and { $rival } came into contact.
+failover-problem-rival =
+    { $is_repair ->
+        [true] Leaders { $leader } and { $rival } came into contact.
+       *[false] Leaders { $leader } and { $rival } were apart until a message got through.
+    }
 failover-problem-former-rival = { $rival } had stopped leading, but its old messages still reached { $leader }.
 failover-problem-handover = Nothing failed: this was a planned handover.
 failover-problem-reconfigured = The new membership interrupted { $leader }'s leadership.
@@ -119,6 +123,7 @@ failover-problem-unanswered =
 failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
 failover-problem-unknown = { $leader } was running and connected at the time.
 failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
+failover-problem-skipped = { $node } answered too late, so the last election's result skipped it.
 failover-gave-up =
     { $service ->
         [database] It began to demote itself { $time } later.

@@ -53,7 +53,9 @@ impl Teller<'_> {
             Problem::NoQuorum { reached, total } => t!("failover-problem-no-quorum", leader, reached, total),
             Problem::CutOff(nodes) => t!("failover-problem-cut-off", leader, nodes = format_node_set(nodes)),
             Problem::NoService => t!("failover-problem-no-service", leader, service),
-            Problem::Rival(rival) => t!("failover-problem-rival", leader, rival),
+            Problem::Rival(rival) => {
+                t!("failover-problem-rival", leader, rival, is_repair = self.failover.counts_from_fault())
+            }
             Problem::FormerRival(rival) => t!("failover-problem-former-rival", leader, rival),
             Problem::Handover => t!("failover-problem-handover").into(),
             Problem::Reconfigured => t!("failover-problem-reconfigured", leader),
@@ -83,6 +85,7 @@ fn with_reason(clause: String, silence: Silence) -> String {
         Silence::Disk(node) => t!("failover-silence-disk", node),
         Silence::Clock(node) => t!("failover-silence-clock", node),
         Silence::Late => t!("failover-silence-late").into(),
+        Silence::Skipped(node) => return t!("failover-problem-skipped", node),
         Silence::Unknown => return clause + ".",
     };
     t!("failover-because", clause, why)

@@ -7,6 +7,7 @@ use crate::step_down::describe_cause;
 use crate::store_damage::{describe_damage, describe_rejection};
 use crate::{system, t};
 use conclave_engine::accounts::failover::{Cost, Faults, PhaseKind};
+use conclave_engine::sim::Micros;
 
 impl Teller<'_> {
     pub(super) fn cost(&self) -> Option<Row> {
@@ -125,7 +126,13 @@ impl Teller<'_> {
 
     /// For how long there were two leaders, once that is over.
     fn describe_overlap(&self, cost: &Cost) -> Option<String> {
-        let lingered = || Some((self.failover.win.as_ref()?.mark.at, cost.lingering?.until?));
+        let lingered = || {
+            let from = self.failover.win.as_ref()?.mark.at;
+            let overlaps = self.sim.facts().overlaps().all();
+            // The winner can be the one that gives way.
+            let end = overlaps.iter().rfind(|it| it.from <= from).and_then(|it| it.until).filter(|&end| end >= from);
+            Some((from, cost.lingering?.until?.min(end.unwrap_or(Micros::MAX))))
+        };
         let overlap = cost.ended_overlap.map(|it| (it.from, it.until.unwrap_or(self.sim.now())));
         let (from, until) = overlap.or_else(lingered)?;
         Some(t!("failover-cost-overlap", time = format_duration(printed_span(from, until))))

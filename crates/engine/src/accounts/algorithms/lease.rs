@@ -2,7 +2,7 @@
 
 use super::{Explained, Rules, Waited, is_on, setting};
 use crate::accounts::blame::{Blame, Wait};
-use crate::accounts::failover::{Choice, Failover, Means, Obstacle, PhaseKind, Problem};
+use crate::accounts::failover::{Choice, Failover, Means, Obstacle, PhaseKind, Problem, Silence};
 use crate::accounts::strategies::{Service, reader};
 use crate::sim::facts::Step;
 use crate::sim::journal::Reader;
@@ -17,7 +17,9 @@ impl Explained for crate::protocols::lease::Process {
 /// A standby sees the leader's renewals only through the service.
 fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let service = ProcessId::Server(1);
-    let renewals = Wait { waiter: service, ..wait }.for_renewals(leader).filter(|_| wait.waiter != leader);
+    // The leader's own wait covers the rest of that link, but not how rarely a slow clock lets it renew.
+    let is_relevant = |it: &Blame| wait.waiter != leader || it.silence == Silence::Clock(leader);
+    let renewals = Wait { waiter: service, ..wait }.for_renewals(leader).filter(is_relevant);
     Blame::along([renewals, wait.for_replies(service).filter(|_| wait.waiter != service)])
 }
 

@@ -27,7 +27,10 @@ impl Explained for crate::protocols::ring::Ring {
 fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, silent: NodeSet) -> Option<Waited> {
     let node = sim.node(step.process.filter(|_| step.is_timer(sim, "answer"))?);
     let is_electing = node.role() == Role::Candidate || node.known_leader() != failover.previous;
-    is_electing.then_some((PhaseKind::Unanswered(silent), step.timer_set.at))
+    // A node whose acknowledgment is on its way has already passed the message on.
+    let messages = sim.messages_in_flight().map(|flight| flight.message);
+    let late: NodeSet = messages.filter(|it| it.to == node.id() && it.from.is_node()).map(|it| it.from).collect();
+    is_electing.then_some((PhaseKind::Unanswered(silent - late), step.timer_set.at))
 }
 
 /// The other nodes, in the order in which a message from `node` visits them.
@@ -40,7 +43,11 @@ fn successors(sim: &dyn Simulation, node: ProcessId) -> impl DoubleEndedIterator
 
 /// If nothing kept the heartbeats away, a late acknowledgment may have made the election's result skip a node.
 fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
-    trace_back(wait, leader, Wait::for_heartbeats).or_else(|| trace_back(wait, leader, Wait::for_replies))
+    let skipping = |wait: Wait, sender| {
+        let late = wait.for_replies(sender).filter(|it| it.silence == Silence::Delayed)?;
+        Some(Blame { silence: Silence::Skipped(wait.waiter), ..late })
+    };
+    trace_back(wait, leader, Wait::for_heartbeats).or_else(|| trace_back(wait, leader, skipping))
 }
 
 /// A node gets heartbeats from its nearest predecessor that has them, so this `judges` each link back to the leader.

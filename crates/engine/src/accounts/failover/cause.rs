@@ -74,6 +74,8 @@ pub enum Silence {
     Disk(ProcessId),
     /// This process's clock was off.
     Clock(ProcessId),
+    /// This node's acknowledgment was late, so the election's result went around it.
+    Skipped(ProcessId),
     /// The timeout was too short, whether or not an action made it so.
     Late,
     /// The journal doesn't say.

@@ -92,7 +92,7 @@ impl Failover {
     }
 
     /// Sets `since`, given the end of the previous failover.
-    pub(super) fn start_clock(&mut self, last_end: Mark) {
+    pub(super) fn start_clock(&mut self, sim: &dyn Simulation, last_end: Mark) {
         let noticed = self.detection.map_or(self.began, |it| it.mark);
         let fault = self
             .cause
@@ -103,7 +103,9 @@ impl Failover {
             .rfind(|mark| (last_end.at..=noticed.at).contains(&mark.at));
         let silence = self
             .detection
-            .filter(|it| it.process.is_node() && it.means.timeout().is_some())
+            .filter(|it| {
+                it.means.timeout().is_some() && (it.process.is_node() || !sim.failover_rules().expires_on_ticks)
+            })
             .and_then(|it| it.timer_set);
         self.since = fault.or(silence).unwrap_or(noticed).max(last_end).min(self.began);
     }

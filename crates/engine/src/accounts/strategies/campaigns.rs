@@ -1,11 +1,11 @@
 //! Follows the attempts of an algorithm in which each candidate collects its own votes.
 
-use crate::accounts::blame::{Blame, Faults, Wait, separating, stopping};
+use super::defeats::find_defeat;
 use crate::accounts::failover::{Attempt, Choice, Defeat, Failover, Head};
 use crate::sim::facts::{Candidacy, Motive, Step, has_purpose};
-use crate::sim::journal::{Loss, Mark};
+use crate::sim::journal::Mark;
 use crate::sim::network::message::{Purpose, Shape};
-use crate::sim::{Flight, FlightState, Node, NodeSet, Note, ProcessId, QuorumKind, Role, Simulation, Term};
+use crate::sim::{Flight, FlightState, NodeSet, Note, ProcessId, QuorumKind, Simulation, Term};
 
 /// In a busier network, searching the messages would slow every step, so any voter that has not refused may yet agree.
 const MAX_SEARCHED_FLIGHTS: usize = 1_024;
@@ -74,7 +74,10 @@ impl Failover {
     fn mark_split_vote(&mut self, sim: &dyn Simulation, term: Option<Term>) {
         let rivals = || self.attempts.iter().filter(|attempt| attempt.term == term);
         let candidates: NodeSet = rivals().map(|attempt| attempt.node).collect();
-        if candidates.len() < 2 || rivals().any(|attempt| attempt.defeat.is_none()) {
+        let may_have_majority = |it: &Attempt| {
+            matches!(it.defeat, None | Some((_, Defeat::Unfinished | Defeat::LostVotes(_) | Defeat::Unseated)))
+        };
+        if candidates.len() < 2 || rivals().any(may_have_majority) {
             return;
         }
         for attempt in self.attempts.iter_mut().filter(|attempt| attempt.term == term) {
@@ -126,7 +129,7 @@ impl Failover {
 }
 
 /// The voter that a message concerns, if it is a request of the `candidacy` or a vote for it.
-fn voter_of(sim: &dyn Simulation, candidacy: &Candidacy, flight: &Flight) -> Option<ProcessId> {
+pub(super) fn voter_of(sim: &dyn Simulation, candidacy: &Candidacy, flight: &Flight) -> Option<ProcessId> {
     let message = flight.message;
     // Custom code can use any message for either.
     let fits = |is_of_kind: bool| sim.is_custom() || is_of_kind && flight.term == candidacy.proposed_term();
@@ -140,7 +143,7 @@ fn voter_of(sim: &dyn Simulation, candidacy: &Candidacy, flight: &Flight) -> Opt
 }
 
 /// The voters whose votes have arrived or may yet arrive.
-fn possible_votes(sim: &dyn Simulation, candidacy: &Candidacy) -> NodeSet {
+pub(super) fn possible_votes(sim: &dyn Simulation, candidacy: &Candidacy) -> NodeSet {
     if sim.kernel().flights.len() > MAX_SEARCHED_FLIGHTS {
         return candidacy.votes | (sim.node(candidacy.node).connected_nodes() - candidacy.refusers());
     }
@@ -171,60 +174,4 @@ fn is_over(sim: &dyn Simulation, candidacy: &Candidacy) -> bool {
     let node = sim.node(candidacy.node);
     let is_hopeless = candidacy.is_open && node.is_up() && !node.reaches_quorum();
     !can_still_win(sim, candidacy) && (!is_hopeless || possible_votes(sim, candidacy) == candidacy.votes)
-}
-
-fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faults) {
-    let node = candidacy.node;
-    if !sim.node(node).is_up() {
-        return (Defeat::Unavailable, stopping(sim, node));
-    }
-    if !sim.facts().can_compete(node) {
-        let reached = (sim.node(node).connected_nodes() & sim.members_of(node).voters).len();
-        return (Defeat::NoQuorum(reached), separating(sim, node.into(), sim.members_of(node).voters));
-    }
-    let refusers = |id: &str| -> NodeSet {
-        candidacy.refusals.iter().filter(|(_, reason)| reason.0 == id).map(|&(voter, _)| voter).collect()
-    };
-    let better_logs = refusers("log_not_up_to_date");
-    let possible = possible_votes(sim, candidacy);
-    if !sim.is_quorum(node, possible) {
-        // A voter that never got the request might have refused a stale log too.
-        let counts = |it: &&Loss| {
-            voter_of(sim, candidacy, &it.flight).is_some() && (better_logs.is_empty() || it.flight.message.to == node)
-        };
-        let lost: Vec<&Loss> = sim.journal().losses_since(candidacy.from).filter(counts).collect();
-        let unheard: NodeSet = lost.iter().filter_map(|it| voter_of(sim, candidacy, &it.flight)).collect();
-        if sim.is_quorum(node, possible | unheard) {
-            let are_votes = lost.iter().all(|it| it.flight.message.to == node);
-            let faults = Faults::of(lost.iter().flat_map(|it| &it.fault));
-            return (if are_votes { Defeat::LostVotes(unheard) } else { Defeat::LostMessages(unheard) }, faults);
-        }
-    }
-    let last_term = |node| sim.inspect_from(node, usize::MAX).log_end.map(|end| end.term);
-    let taken = refusers("voted_already");
-    let connected = sim.node(node).connected_nodes();
-    let awaited = (connected & sim.members_of(node).voters) - candidacy.refusers();
-    let step = &sim.kernel().facts.step;
-    let has_timed_out = step.process == Some(node) && step.timer().is_some() && sim.is_quorum(node, awaited);
-    let is_overtaken =
-        sim.nodes().any(|other| other.id() != node && other.hears(node) && other.term() > candidacy.proposed_term());
-    let is_rival =
-        |other: Node| other.id() != node && other.role() != Role::Follower && other.term() == candidacy.proposed_term();
-    let defeat = match candidacy.refusals.first() {
-        _ if !better_logs.is_empty() => Defeat::StaleLog {
-            voters: better_logs,
-            by_term: better_logs.nodes().all(|it| last_term(it) > last_term(node)),
-        },
-        Some(_) if taken == candidacy.refusers() || !sim.is_quorum(node, connected - taken) => Defeat::Outvoted,
-        _ if has_timed_out => Defeat::Unfinished,
-        _ if is_overtaken => Defeat::Preempted,
-        Some(&(_, reason)) => Defeat::Refused(refusers(reason.0), reason),
-        // Custom code gives no reasons for its refusals, and a pre-candidate yields to a candidate without any.
-        None if sim.nodes().any(is_rival) => Defeat::Outvoted,
-        None => Defeat::Unfinished,
-    };
-    let wait = Wait::new(sim, node, candidacy.from);
-    let silent = (awaited - candidacy.votes).nodes().filter(|_| defeat == Defeat::Unfinished);
-    let late: Vec<Blame> = silent.filter_map(|voter| wait.for_replies(voter)).collect();
-    (defeat, Blame::together(&late).unwrap_or_default().faults)
 }

@@ -1,6 +1,7 @@
 //! Takes each failover from its cause to its end. A [`Strategy`] makes the decisions that depend on how leaders are chosen.
 
 mod campaigns;
+mod defeats;
 mod phase_recorder;
 mod quorum;
 mod ranking;
@@ -127,7 +128,7 @@ impl<S: Strategy> FailoverReader<S> {
         if let Some(ended) = last_end
             && let Some(mut next) = self.strategy.begin(now, latest)
         {
-            next.start_clock(ended);
+            next.start_clock(now.sim, ended);
             self.phases = PhaseRecorder::default();
             self.findings.failovers.push(std::mem::replace(latest, Arc::new(next)));
         }

@@ -41,6 +41,7 @@ fn a_fault_that_suffices_hides_the_ones_that_only_help() {
     for (cluster, script, cause) in [
         ("raft", "{at: 1s, link: {from: 1, to: 2, latency: 45ms}}, {at: 1001ms, drift: 2, rate: +500%}", "drift"),
         ("lease", "{at: 2s, drift: 1, rate: +50%}, {at: 4s, link: {from: 1, to: S1, latency: 1500ms}}", "link"),
+        ("lease", "{at: 3s, drift: 1, rate: -90%}, {at: 3001ms, drop: {from: S1, to: 1}}", "drift"),
         ("lease", "{at: 4s, drop: {from: 1, to: S1}}, {at: 4010ms, slow_disk: S1, time: 9s}", "slow_disk"),
     ] {
         assert_eq!(named(&play(&format!("{cluster}, first_leader: 1"), script, 10), 1), [cause], "{script}");

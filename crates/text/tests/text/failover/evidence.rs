@@ -122,7 +122,7 @@ fn a_slow_link_that_makes_the_ring_skip_a_node_is_named_rather_than_a_node_outsi
     let script = "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3s, drop: {from: 5, every: true}";
     assert_tells(
         &play("ring", script, 7),
-        &["The scenario changed the link between N1 and N2", "latency). N3 didn't hear from N4"],
+        &["The scenario changed the link between N1 and N2", "latency). N2 answered too late"],
     );
 }
 
@@ -217,4 +217,39 @@ fn a_closed_connection_is_not_called_a_timeout() {
     assert_tells(&play("zookeeper", "at: 3s, crash: S3", 5), &["N2 lost contact with ZooKeeper, because S3"]);
     let player = play("zab, nodes: 3", "at: 3s, crash: 1; at: 4s, drop: {from: 3, to: 2}", 6);
     assert_tells(&player, &["N2 lost its connection to N3", "needed no timeout"]);
+}
+
+#[test]
+fn a_candidate_whose_majority_came_too_late_did_not_split_the_vote() {
+    let disks = "at: 1s, slow_disk: 2, time: [400ms, 500ms]; at: 1s, slow_disk: 3, time: [400ms, 500ms]";
+    let player = play("raft, seed: 2", &format!("{disks}; at: 2s, crash: 1"), 3);
+    let defeats = player.sim().accounts().latest_failover().unwrap().defeats();
+    let second_term = defeats.filter(|(attempt, ..)| attempt.term.unwrap().number == 2);
+    let reasons: Vec<_> = second_term.map(|(attempt, _, defeat)| (attempt.node, defeat.id())).collect();
+    assert_eq!(reasons, [(n(3), "unfinished"), (n(5), "outvoted")]);
+}
+
+#[test]
+fn a_ring_does_not_wait_for_a_node_that_has_passed_the_election_on() {
+    let player = play("ring", "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3s, crash: leader", 6);
+    let phases = latest(&player).describe_phases();
+    assert!(phases.contains("Election") && !phases.contains("Waiting for N2"), "{phases}");
+}
+
+#[test]
+fn a_later_expiry_counts_from_the_start_of_its_silence() {
+    let mut player = play("kafka", "at: 3s, drop: {from: leader, to: S1, every: true}", 3);
+    step_until(&mut player, |sim| sim.accounts().failovers().get(2).is_some_and(|it| it.ended.is_some()));
+    assert!(latest(&player).describe_phases().starts_with("Waiting for expiry: 1,"), "{:?}", latest(&player));
+}
+
+#[test]
+fn an_overlap_has_the_same_length_where_it_begins_and_where_it_ends() {
+    let player = play("bully", "at: 1s, link: {from: 5, to: 4, loss: 70%}", 6);
+    let sim = player.sim();
+    let costs: Vec<_> = sim.accounts().failovers()[1..3]
+        .iter()
+        .map(|it| tell(&words(&player), sim, it).rows.pop().unwrap().title)
+        .collect();
+    assert!(costs[0].starts_with("Two nodes led at once") && costs[0] == costs[1], "{costs:?}");
 }

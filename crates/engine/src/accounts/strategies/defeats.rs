@@ -1,0 +1,74 @@
+//! Says why a candidate that collects votes has lost.
+
+use super::campaigns::{possible_votes, voter_of};
+use crate::accounts::blame::{Blame, Faults, Wait, separating, stopping};
+use crate::accounts::failover::Defeat;
+use crate::sim::facts::Candidacy;
+use crate::sim::journal::Loss;
+use crate::sim::{Node, NodeSet, Role, Simulation};
+
+const STALE_LOG: &str = "log_not_up_to_date";
+
+/// For a `candidacy` that can no longer win.
+pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faults) {
+    let node = candidacy.node;
+    let voters = sim.members_of(node).voters;
+    let connected = sim.node(node).connected_nodes();
+    if !sim.node(node).is_up() {
+        return (Defeat::Unavailable, stopping(sim, node));
+    }
+    if !sim.facts().can_compete(node) {
+        return (Defeat::NoQuorum((connected & voters).len()), separating(sim, node.into(), voters));
+    }
+    if let Some(loss) = lost_messages(sim, candidacy) {
+        return loss;
+    }
+    let last_term = |node| sim.inspect_from(node, usize::MAX).log_end.map(|end| end.term);
+    let better_logs = refusers(candidacy, STALE_LOG);
+    let taken = refusers(candidacy, "voted_already");
+    // If voters have refused for other reasons too, the votes for rivals must have been decisive by themselves.
+    let left = if taken == candidacy.refusers() { possible_votes(sim, candidacy) } else { connected - taken };
+    let willing = connected - candidacy.refusers();
+    let step = &sim.kernel().facts.step;
+    let has_timed_out = step.process == Some(node) && step.timer().is_some() && sim.is_quorum(node, willing);
+    let term = candidacy.proposed_term();
+    let is_ahead = |other: Node| other.id() != node && other.hears(node) && other.term() > term;
+    let is_rival = |other: Node| other.id() != node && other.role() != Role::Follower && other.term() == term;
+    let defeat = match candidacy.refusals.first() {
+        _ if !better_logs.is_empty() => Defeat::StaleLog {
+            voters: better_logs,
+            by_term: better_logs.nodes().all(|it| last_term(it) > last_term(node)),
+        },
+        _ if has_timed_out => Defeat::Unfinished,
+        Some(_) if !sim.is_quorum(node, left) => Defeat::Outvoted,
+        _ if sim.nodes().any(is_ahead) => Defeat::Preempted,
+        Some(&(_, reason)) => Defeat::Refused(refusers(candidacy, reason.0), reason),
+        // Custom code gives no reasons for its refusals, and a pre-candidate yields to a candidate without any.
+        None if sim.nodes().any(is_rival) => Defeat::Outvoted,
+        None => Defeat::Unfinished,
+    };
+    let wait = Wait::new(sim, node, candidacy.from);
+    let silent = ((willing & voters) - candidacy.votes).nodes().filter(|_| defeat == Defeat::Unfinished);
+    let late: Vec<Blame> = silent.filter_map(|voter| wait.for_replies(voter)).collect();
+    (defeat, Blame::together(&late).unwrap_or_default().faults)
+}
+
+fn refusers(candidacy: &Candidacy, reason: &str) -> NodeSet {
+    candidacy.refusals.iter().filter(|(_, it)| it.0 == reason).map(|&(voter, _)| voter).collect()
+}
+
+/// The defeat, if the lost requests and votes would have completed a quorum.
+fn lost_messages(sim: &dyn Simulation, candidacy: &Candidacy) -> Option<(Defeat, Faults)> {
+    let node = candidacy.node;
+    let possible = Some(possible_votes(sim, candidacy)).filter(|&votes| !sim.is_quorum(node, votes))?;
+    // A voter that never got the request might have refused a stale log too.
+    let counts_requests = refusers(candidacy, STALE_LOG).is_empty();
+    let counts = |it: &&Loss| {
+        voter_of(sim, candidacy, &it.flight).is_some() && (counts_requests || it.flight.message.to == node)
+    };
+    let lost: Vec<&Loss> = sim.journal().losses_since(candidacy.from).filter(counts).collect();
+    let unheard: NodeSet = lost.iter().filter_map(|it| voter_of(sim, candidacy, &it.flight)).collect();
+    let are_votes = lost.iter().all(|it| it.flight.message.to == node);
+    let defeat = if are_votes { Defeat::LostVotes(unheard) } else { Defeat::LostMessages(unheard) };
+    sim.is_quorum(node, possible | unheard).then(|| (defeat, Faults::of(lost.iter().flat_map(|it| &it.fault))))
+}
