@@ -46,7 +46,10 @@ failover-origin =
         [mend] der Reparatur
         [rejoin] der Reparatur
         [restart] dem Neustart
-       *[other] der letzten Aktion
+       *[other] { $is_last ->
+            [true] der letzten Aktion
+           *[false] der früheren Aktion
+        }
     }
 # $after is one of the three phrases above.
 failover-outcome = { $node } übernahm { $after }
@@ -150,6 +153,7 @@ failover-noticed = { $node } bemerkte es { $after }
 failover-noticed-silence = Timeout bei { $node } nach { $time } Stille
 failover-went-first = { $node } begann nach { $time }
 failover-gave-way = { $node } gab { $after } auf
+failover-timed-out = Timeout bei { $node } { $after }
 failover-reacted = { $node } reagierte zuerst
 failover-continued = { $node } setzte die vorige Wahl fort
 failover-acted = { $node } wartete auf keinen Timeout

@@ -46,7 +46,10 @@ failover-origin =
         [mend] the heal
         [rejoin] the heal
         [restart] the restart
-       *[other] the last action
+       *[other] { $is_last ->
+            [true] the last action
+           *[false] the earlier action
+        }
     }
 # $after is one of the three phrases above.
 failover-outcome = { $node } took over { $after }
@@ -150,6 +153,7 @@ failover-noticed = { $node } noticed { $after }
 failover-noticed-silence = { $node } timed out after { $time } of silence
 failover-went-first = { $node } acted after { $time }
 failover-gave-way = { $node } gave way { $after }
+failover-timed-out = { $node } timed out { $after }
 failover-reacted = { $node } reacted first
 failover-continued = { $node } continued the previous election
 failover-acted = { $node } didn't wait for a timeout

@@ -20,20 +20,23 @@ impl Teller<'_> {
         }
     }
 
-    /// The moment from which the times count. `None` if the cause names no fault before it.
+    /// The moment from which the times count. `None` if the cause names no fault at another time.
     pub(super) fn origin(&self) -> Option<String> {
         let since = self.failover.since;
         let faults = self.failover.cause.faults.all();
-        faults.first().filter(|it| it.mark.at < since.at)?;
+        faults.iter().find(|it| it.mark.at != since.at)?;
+        let is_last = faults.iter().all(|it| it.mark.at <= since.at);
         let id = match faults.iter().find(|it| it.mark == since).map(|it| it.action.fault.id()) {
             Some(id) if faults.iter().any(|it| it.mark.at != since.at && it.action.fault.id() == id) => "other",
             Some(id) => id,
             None if self.sim.accounts().failovers().iter().any(|it| it.began < since && it.ended == Some(since)) => {
                 "failover"
             }
-            None if self.failover.detection.is_some_and(|it| it.timer_set == Some(since)) => "silence",
+            None if self.failover.detection.is_some_and(|it| it.means.timeout().is_some() && it.mark.at > since.at) => {
+                "silence"
+            }
             None => "reaction",
         };
-        Some(t!("failover-origin", id))
+        Some(t!("failover-origin", id, is_last))
     }
 }

@@ -30,6 +30,7 @@ impl Teller<'_> {
             {
                 t!("failover-reacted", node)
             }
+            Means::Leaderless(_) => t!("failover-timed-out", node, after = self.after(detection.mark)),
             _ => t!("failover-noticed", node, after = self.after(detection.mark)),
         };
         Some(Row::new(
@@ -54,7 +55,7 @@ impl Teller<'_> {
         }
         let node = self.name(detection.process);
         let is_earlier = from < since.at;
-        let origin = self.origin().unwrap_or_else(|| t!("failover-origin", id = "only"));
+        let origin = self.origin().unwrap_or_else(|| t!("failover-origin", id = "only", is_last = true));
         (self.failover.counts_from_fault() && detection.mark.at > since.at)
             .then(|| t!("failover-countdown", service = self.service, is_earlier, origin, node, time))
     }

@@ -18,21 +18,27 @@ pub(super) fn cutting_off(now: Moment, leader: ProcessId, followers: NodeSet) ->
     })
 }
 
-/// Two leaders have met. Names the latest of the repairs between them and of the faults that had lost or delayed their
+/// Two leaders have met. Names the latest of the repairs between them and of the faults that had blocked or delayed their
 /// messages. Such a fault gives way to the action that undid it.
 pub(super) fn reunion(now: Moment, leader: ProcessId, rival: ProcessId) -> Cause {
     let sim = now.sim;
     let is_end = |node| node == leader || node == rival;
     let since = tenure_start(sim, leader).min(tenure_start(sim, rival));
     let mut faults = repairs_since(sim, since, &|from, to| is_end(from) && is_end(to));
+    let recently = sim.now().saturating_sub(sim.failover_rules().timeout);
     for (waiter, sender) in [(leader, rival), (rival, leader)] {
-        let wait = Wait::new(sim, waiter, sim.now().saturating_sub(sim.failover_rules().timeout));
-        let blame = (now.rules.explain_timeout)(wait, sender)
-            .filter(|it| matches!(it.silence, Silence::Lost(_) | Silence::Retransmitted | Silence::Delayed));
+        let wait = Wait::new(sim, waiter, recently);
+        let blame = (now.rules.explain_timeout)(wait, sender).filter(|it| {
+            matches!(it.silence, Silence::Cut | Silence::Lost(_) | Silence::Retransmitted | Silence::Delayed)
+        });
         let causes = blame.iter().flat_map(|it| it.faults.all());
         faults.merge(&Faults::of(causes.map(|it| sim.journal().reversal_of(it).unwrap_or(it))));
     }
     let still_leads = sim.facts().running_leaders().contains(rival);
+    if !still_leads && now.rules.relays() {
+        // A node that resumes passes on the heartbeats that waited during its pause.
+        faults.merge(&repairs_since(sim, recently, &|from, to| from == to));
+    }
     let problem = if still_leads { Problem::Rival(rival) } else { Problem::FormerRival(rival) };
     Cause { problem, faults: Faults::of(faults.all().last()) }
 }

@@ -101,12 +101,7 @@ impl Failover {
             .iter()
             .map(|it| it.mark)
             .rfind(|mark| (last_end.at..=noticed.at).contains(&mark.at));
-        let silence = self
-            .detection
-            .filter(|it| {
-                it.means.timeout().is_some() && (it.process.is_node() || !sim.failover_rules().expires_on_ticks)
-            })
-            .and_then(|it| it.timer_set);
+        let silence = self.detection.and_then(|it| it.silence_start(sim));
         self.since = fault.or(silence).unwrap_or(noticed).max(last_end).min(self.began);
     }
 

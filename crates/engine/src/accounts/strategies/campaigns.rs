@@ -74,10 +74,10 @@ impl Failover {
     fn mark_split_vote(&mut self, sim: &dyn Simulation, term: Option<Term>) {
         let rivals = || self.attempts.iter().filter(|attempt| attempt.term == term);
         let candidates: NodeSet = rivals().map(|attempt| attempt.node).collect();
-        let may_have_majority = |it: &Attempt| {
-            matches!(it.defeat, None | Some((_, Defeat::Unfinished | Defeat::LostVotes(_) | Defeat::Unseated)))
+        let fell_short = |it: &Attempt| {
+            matches!(it.defeat, Some((_, Defeat::Outvoted | Defeat::StaleLog { .. } | Defeat::Refused(..))))
         };
-        if candidates.len() < 2 || rivals().any(may_have_majority) {
+        if candidates.len() < 2 || !rivals().all(fell_short) {
             return;
         }
         for attempt in self.attempts.iter_mut().filter(|attempt| attempt.term == term) {
@@ -158,7 +158,7 @@ pub(super) fn possible_votes(sim: &dyn Simulation, candidacy: &Candidacy) -> Nod
 }
 
 /// Whether a node's messages may be waiting for its disk.
-fn is_writing(sim: &dyn Simulation, node: ProcessId) -> bool {
+pub(super) fn is_writing(sim: &dyn Simulation, node: ProcessId) -> bool {
     sim.node(node).is_up() && sim.node(node).disk().busy_until >= sim.now().max(1)
 }
 

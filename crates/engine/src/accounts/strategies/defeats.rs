@@ -1,11 +1,11 @@
 //! Says why a candidate that collects votes has lost.
 
-use super::campaigns::{possible_votes, voter_of};
+use super::campaigns::{is_writing, possible_votes, voter_of};
 use crate::accounts::blame::{Blame, Faults, Wait, separating, stopping};
 use crate::accounts::failover::Defeat;
 use crate::sim::facts::Candidacy;
 use crate::sim::journal::Loss;
-use crate::sim::{Node, NodeSet, Role, Simulation};
+use crate::sim::{Node, NodeSet, ProcessId, Role, Simulation};
 
 const STALE_LOG: &str = "log_not_up_to_date";
 
@@ -47,10 +47,21 @@ pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faul
         None if sim.nodes().any(is_rival) => Defeat::Outvoted,
         None => Defeat::Unfinished,
     };
+    let was_late = matches!(defeat, Defeat::Unfinished | Defeat::Preempted) && sim.is_quorum(node, willing);
+    (defeat, if was_late { delays(sim, candidacy, willing & voters) } else { Faults::default() })
+}
+
+/// What has held up the votes that the candidate needed from the `willing` voters. Its own counts once it is on disk.
+fn delays(sim: &dyn Simulation, candidacy: &Candidacy, willing: NodeSet) -> Faults {
+    let node = candidacy.node;
+    if sim.is_quorum(node, candidacy.votes) && is_writing(sim, node) {
+        return Faults::of(&sim.kernel().cause_of_disk_latency(node));
+    }
     let wait = Wait::new(sim, node, candidacy.from);
-    let silent = ((willing & voters) - candidacy.votes).nodes().filter(|_| defeat == Defeat::Unfinished);
-    let late: Vec<Blame> = silent.filter_map(|voter| wait.for_replies(voter)).collect();
-    (defeat, Blame::together(&late).unwrap_or_default().faults)
+    let (late, blames): (Vec<ProcessId>, Vec<Blame>) =
+        (willing - candidacy.votes).nodes().filter_map(|it| Some((it, wait.for_replies(it)?))).unzip();
+    let were_needed = !sim.is_quorum(node, willing - late.into_iter().collect());
+    Blame::together(&blames).filter(|_| were_needed).unwrap_or_default().faults
 }
 
 fn refusers(candidacy: &Candidacy, reason: &str) -> NodeSet {

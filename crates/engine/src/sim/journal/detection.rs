@@ -65,6 +65,18 @@ impl Detection {
     pub(crate) fn already_electing(mark: Mark, process: ProcessId) -> Detection {
         Detection { mark, process, means: Means::AlreadyElecting, timer_set: None }
     }
+
+    /// When the wait began that this timeout ended. A service that checks its sessions periodically can't tell.
+    pub(crate) fn silence_start(self, sim: &dyn Simulation) -> Option<Mark> {
+        let (timeout, timer_set) = self.means.timeout().zip(self.timer_set)?;
+        if self.process.is_node() {
+            return Some(timer_set);
+        }
+        // A service sets its timer again for whatever is left of a session.
+        let rate = 1_000_000u64.saturating_add_signed(sim.kernel().drift(sim.topology().slot(self.process)).into());
+        let at = self.mark.at.saturating_sub(timeout * 1_000_000 / rate.max(1));
+        (!sim.failover_rules().expires_on_ticks).then_some(Mark { at, ..timer_set })
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -129,11 +129,15 @@ impl Kernel {
         self.impair((from, to), Effect::Resent, fault, delay, until);
     }
 
+    pub(crate) fn cause_of_disk_latency(&self, process: ProcessId) -> Culprit {
+        let has_own = self.runtimes[self.topology.slot(process)].disk != Default::default();
+        self.set_by(has_own.then_some(ConfigKey::Disk(process)), NetworkConfig::DISK_KEY)
+    }
+
     /// Records that a message to `to` has to wait for the disk of its sender.
     pub(in crate::sim) fn journal_disk_wait(&mut self, slot: usize, to: ProcessId) {
         let from = self.topology.process_at(slot);
-        let own = (self.runtimes[slot].disk != Default::default()).then_some(ConfigKey::Disk(from));
-        if let fault @ Some(_) = self.set_by(own, NetworkConfig::DISK_KEY) {
+        if let fault @ Some(_) = self.cause_of_disk_latency(from) {
             let until = self.runtimes[slot].disk_free_at;
             self.impair((from, to), Effect::SlowDisk, fault, until.saturating_sub(self.now), until);
         }

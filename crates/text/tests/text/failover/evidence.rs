@@ -253,3 +253,26 @@ fn an_overlap_has_the_same_length_where_it_begins_and_where_it_ends() {
         .collect();
     assert!(costs[0].starts_with("Two nodes led at once") && costs[0] == costs[1], "{costs:?}");
 }
+
+#[test]
+fn a_slow_disk_is_named_when_it_lets_a_higher_term_overtake_a_majority() {
+    let player = play("raft", "at: 1s, slow_disk: 3, time: 900ms; at: 2s, crash: leader", 4);
+    assert_tells(&player, &["attempts failed", "disk latency on N3", "N3's higher term overtook N5's"]);
+    let defeats: Vec<_> = player.sim().accounts().latest_failover().unwrap().defeats().collect();
+    assert!(defeats.iter().all(|(.., defeat)| defeat.id() != "split_vote"));
+    assert!(defeats.iter().any(|(attempt, ..)| attempt.node == n(3) && !attempt.faults.is_empty()));
+}
+
+#[test]
+fn a_services_fast_clock_shortens_the_silence() {
+    let mut player =
+        play("kafka", "at: 2s, drift: S1, rate: +900%; at: 2050ms, link: {from: 1, to: S1, latency: 25ms}", 2);
+    step_until(&mut player, |sim| sim.accounts().failovers().get(2).is_some_and(|it| it.ended.is_some()));
+    assert_tells(&player, &["The controller noticed 125 ms after the previous failover"]);
+}
+
+#[test]
+fn times_that_count_from_the_first_of_two_faults_say_so() {
+    let player = play("lease", "at: 5s, pause: leader; at: 6800ms, crash: leader", 10);
+    assert!(latest(&player).outcome.unwrap().ends_with("ms after the pause"));
+}
