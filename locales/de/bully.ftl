@@ -191,4 +191,4 @@ bully-for-no_attempt_number = Ein verspätetes OK lässt keinen Knoten auf einen
 bully-without-no_incarnation = Ein Knoten akzeptiert Antworten auf Nachrichten, die er vor seinem Absturz gesendet hat.
 bully-for-no_incarnation = Eine Antwort auf eine Wahl vor dem Absturz hält einen neu gestarteten Knoten nicht auf.
 bully-failover-progress = Jeder Kandidat fordert die höheren IDs heraus, und wer keine Antwort bekommt, gewinnt.
-bully-failover-highest_id = Er forderte die höheren IDs heraus, und keine antwortete.
+bully-failover-highest_id = Er forderte die höheren IDs heraus, und keine antwortete rechtzeitig.

@@ -191,4 +191,4 @@ bully-for-no_attempt_number = A delayed OK cannot leave a node waiting for a pee
 bully-without-no_incarnation = A restarted node accepts replies to messages that it sent before the crash.
 bully-for-no_incarnation = A restarted node is not held up by a reply to an Election message that it sent before crashing.
 bully-failover-progress = Each candidate challenges the higher IDs, and the one that gets no answer wins.
-bully-failover-highest_id = It challenged the higher IDs, and none of them answered.
+bully-failover-highest_id = It challenged the higher IDs, and none of them answered in time.

@@ -6,7 +6,8 @@
 //!    (`suspicions`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
 //! 3. The strategies can add to that cause: another failure of the leader ([`amend`]), an earlier fault that sped up the
 //!    detection ([`head_start`]), a change of the voters (`quorum::reconfiguration`), timeouts forced at the same instant
-//!    (`orders::forced_at`), and the repair of a service (`service::dismissed_after_repair`).
+//!    (`orders::forced_at`), and the repair of a service (`service::dismissed_after_repair`). They [`revise`] it
+//!    if the leader recovers, and other faults then depose it.
 //!
 //! Two processes are *connected* if both run and neither direction of their link is cut. Packet loss, dropped messages
 //! and delays never disconnect them, however severe, and so lead to step 2. A leader is *disconnected* if it isn't
@@ -29,7 +30,7 @@ pub(super) use suspicions::{explain_suspicion, tenure_start};
 use super::Moment;
 use super::failover::{Cause, Failover, Problem};
 use crate::sim::ProcessId;
-use crate::sim::journal::Detection;
+use crate::sim::journal::{Detection, Mark};
 
 /// The cause of a `problem` that is plain from the state of the processes and links.
 pub(super) fn failure(now: Moment, leader: ProcessId, problem: Problem) -> Cause {
@@ -45,12 +46,30 @@ pub(super) fn failure(now: Moment, leader: ProcessId, problem: Problem) -> Cause
 }
 
 /// Records a new `problem` of a `leader` whose loss is still unnoticed. It replaces any other kind of problem but
-/// a crash, and then adds its faults.
+/// a crash, and then adds its faults. A fault that came and went in between is dropped.
 pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, problem: Problem) {
     let cause = &mut failover.cause;
     if problem.id() != cause.problem.id() && cause.problem != Problem::Crashed {
+        let lasting = breaks_since(now.sim, now.sim.now(), &|_, _| true);
         cause.problem = problem;
+        cause.faults = cause.faults.filter(|it| it.mark <= failover.began || lasting.contains(it));
         cause.faults.merge(&failure(now, leader, problem).faults);
+    }
+}
+
+/// For a `failover` whose `leader` had recovered, and is now lost after all, for a `cause` with other faults. If those came
+/// first, the failure from which it recovered did no lasting harm. Otherwise, that failure began the silence.
+pub(super) fn revise(now: Moment, failover: &mut Failover, leader: ProcessId, cause: Cause) {
+    let Some(last_fault) = cause.faults.all().last() else { return };
+    let has_recovered = failover.is_recovery() && failover.previous == Some(leader);
+    if !has_recovered || cause.faults.without(&failover.cause.faults) != cause.faults {
+        return;
+    }
+    if last_fault.mark < failover.began {
+        failover.cause = cause;
+        failover.start_clock(now.sim, Mark { at: tenure_start(now.sim, leader), ..Mark::default() });
+    } else {
+        failover.cause.faults.merge(&cause.faults);
     }
 }
 

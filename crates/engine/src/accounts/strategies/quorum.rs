@@ -3,7 +3,7 @@
 use super::Strategy;
 use crate::accounts::Moment;
 use crate::accounts::blame::quorum::{deposed, deposes_alone, follows, reconfiguration};
-use crate::accounts::blame::{head_start, orders, tenure_start};
+use crate::accounts::blame::{head_start, orders, revise, tenure_start};
 use crate::accounts::failover::{Failover, Obstacle, Problem, Win};
 use crate::sim::journal::Mark;
 use crate::sim::{Members, ProcessId, Role, Simulation};
@@ -51,6 +51,7 @@ impl Strategy for Quorum {
                 .filter(|&node| sim.node(node).is_up() && !follows(sim, node, leader))
                 .find_map(|node| sim.journal().first_suspicion_behind(node, tenure_start(sim, leader)));
             if now.is_aftermath(last) && (last.is_recovery() || self.is_outage(sim) && now.is_same_race(last, first)) {
+                revise(now, Arc::make_mut(last), leader, deposed(now, leader, first).0);
                 Arc::make_mut(last).reopen(sim, first.and_then(|it| it.suspicion));
                 return None;
             }

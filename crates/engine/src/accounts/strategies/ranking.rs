@@ -125,6 +125,7 @@ impl Ranking {
             || now.is_aftermath(last) && (last.is_recovery() || is_late);
         if reopens {
             let last = Arc::make_mut(last);
+            blame::revise(now, last, leader, blame::ranking::deposed(now, leader, first).0);
             if let Some(began) = last.election_start().filter(|_| is_late && !last.is_recovery()) {
                 let faults = cause.map(|it| it.faults).unwrap_or_default();
                 last.add_attempt(Attempt { faults, ..Attempt::new(leader, None, began) });

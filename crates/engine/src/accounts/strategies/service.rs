@@ -3,7 +3,7 @@
 use super::Strategy;
 use crate::accounts::Moment;
 use crate::accounts::blame::service::{deposed, dismissed_after_repair, reaches_majority};
-use crate::accounts::blame::{breaks_since, head_start};
+use crate::accounts::blame::{breaks_since, head_start, revise};
 use crate::accounts::failover::{Attempt, Defeat, Failover, Obstacle, Problem, Win};
 use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{CoordinationState, Note, ProcessId, Simulation, Term};
@@ -47,6 +47,7 @@ impl Strategy for Service {
             return None;
         }
         if last.is_recovery() && now.is_aftermath(last) {
+            revise(now, Arc::make_mut(last), leader, deposed(now, leader, now.detection));
             if is_dismissed {
                 dismissed_after_repair(Arc::make_mut(last));
             }

@@ -66,6 +66,22 @@ fn a_slow_disk_is_blamed_only_if_messages_waited_for_it() {
 }
 
 #[test]
+fn a_brief_pause_does_not_take_the_blame_for_a_lasting_fault() {
+    for (cluster, fault, pause_at) in [
+        ("raft, first_leader: 3", "cut: {from: 3, to: 2}", 3_100),
+        ("paxos, first_leader: 3", "drop: {from: 3, every: true}", 3_300),
+        ("bully", "cut: {from: 3, to: 2}", 3_100),
+        ("lease, first_leader: 3", "link: {from: 3, to: S1, loss: 100%}", 4_500),
+        ("lease, first_leader: 3", "isolate: 3", 4_500),
+    ] {
+        let pause = format!("{{at: {pause_at}ms, pause: 3}}, {{at: {}ms, resume: 3}}", pause_at + 1);
+        let player = play(cluster, &format!("{{at: 3s, {fault}}}, {pause}"), 8);
+        assert_eq!(named(&player, 1), [fault.split(':').next().unwrap()], "{cluster}");
+        assert_eq!(player.sim().accounts().failovers()[1].since.at, 3 * SECOND, "{cluster}");
+    }
+}
+
+#[test]
 fn a_fault_that_was_already_running_out_the_timeout_is_named_too() {
     let script = "{at: 8s, link: {from: 1, to: S1, loss: 100%}}, {at: 9700ms, cut: {from: 1, to: S1}}";
     assert_eq!(named(&play("lease, first_leader: 1", script, 15), 1), ["link", "cut"]);
