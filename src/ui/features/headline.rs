@@ -11,14 +11,6 @@ pub fn is_alarming(headline: ReadSignal<Headline>) -> bool {
     headline.with(|headline| headline.severity > Severity::Normal)
 }
 
-/// Keeps a duration's unit on the same line as its number.
-fn title_html(title: &str) -> String {
-    let keep = |html: String, unit| {
-        html.replace(&format!(" {unit} "), &format!("<span class=\"headline-unit\"> {unit}</span> "))
-    };
-    ["ms", "s"].into_iter().fold(escape_xml(title), keep)
-}
-
 /// The page's main heading and its explanation, with `why_button` after it.
 #[component]
 pub fn HeadlineView(
@@ -44,7 +36,7 @@ pub fn HeadlineView(
                 <Icon glyph=Glyph::Alarm/>
                 <span>{badge}</span>
             </p>
-            <h1 class="headline-title" data-words=max_terms("1") inner_html=move || headline.with(|headline| title_html(headline.story_title()))></h1>
+            <h1 class="headline-title" data-words=max_terms("1") inner_html=move || headline.with(|headline| escape_xml(headline.story_title()))></h1>
             {children.map(|children| children())}
             <p class="headline-why">
                 <span data-words=max_terms("2") inner_html=move || headline.with(|headline| escape_xml(&headline.details))></span>
