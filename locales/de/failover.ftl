@@ -29,12 +29,14 @@ failover-details = Details
 failover-at-once = sofort
 failover-after = nach { $time }
 failover-after-origin = { $time } nach { $origin }
-failover-origin =
+failover-origin-fault = dem Fehler
+failover-origin-failover = dem vorigen Failover
+failover-origin-wait = Beginn der Wartezeit ({ $node })
+failover-origin-reunion = dem Kontakt der Leader
+failover-origin-detection = der Erkennung ({ $node })
+failover-origin-loss = der Absetzung von { $leader }
+failover-origin-action =
     { $id ->
-        [only] dem Fehler
-        [failover] dem vorigen Failover
-        [silence] Beginn der Stille
-        [reaction] der ersten Reaktion
         [crash] dem Absturz
         [pause] dem Anhalten
         [isolate] der Isolierung
@@ -46,16 +48,14 @@ failover-origin =
         [mend] der Reparatur
         [rejoin] der Reparatur
         [restart] dem Neustart
-       *[other] { $is_last ->
-            [true] der letzten Aktion
-           *[false] der früheren Aktion
-        }
+       *[other] der Aktion bei { $time } ms
     }
 # $after is one of the three phrases above.
 failover-outcome = { $node } übernahm { $after }
 failover-outcome-first = { $node } wurde { $after } der erste Leader
 failover-outcome-again = { $node } führt { $after } wieder
 failover-outcome-recovered = { $node } ist { $after } zurück
+failover-outcome-revoked = { $node } beanspruchte die Führung zu spät
 failover-outcome-reunited = { $node } setzte sich { $after } durch
 
 ## What broke
@@ -125,8 +125,10 @@ failover-problem-unanswered =
     }
 failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
 failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
-failover-problem-outdated = { $node } leitete alte Nachrichten weiter, die während seiner Pause gewartet hatten.
-failover-problem-skipped = { $node } antwortete zu spät, also übersprang ihn das Ergebnis der letzten Wahl.
+failover-problem-outdated = { $node } reagierte auf eine alte Nachricht, die aufgehalten worden war.
+failover-problem-unannounced = { $node } erhielt das Ergebnis der letzten Wahl nicht rechtzeitig
+failover-problem-removed = { $node } erfuhr nie von seiner Entfernung und lief ohne Heartbeats in einen Timeout.
+failover-problem-skipped = Die Wahl von { $leader } hatte { $node } übergangen
 failover-gave-up =
     { $service ->
         [database] Er begann { $time } später, sich selbst herabzustufen.
@@ -150,10 +152,11 @@ failover-silence-clock = die Uhr von { $node } ging falsch
 ## Who noticed
 
 failover-noticed = { $node } bemerkte es { $after }
-failover-noticed-silence = Timeout bei { $node } nach { $time } Stille
+failover-waited = Timeout bei { $node } nach { $time } Wartezeit
 failover-went-first = { $node } begann nach { $time }
 failover-gave-way = { $node } gab { $after } auf
 failover-timed-out = Timeout bei { $node } { $after }
+failover-timed-out-earlier = Timeout bei { $node } schon bei { $time } ms
 failover-reacted = { $node } reagierte zuerst
 failover-continued = { $node } setzte die vorige Wahl fort
 failover-acted = { $node } wartete auf keinen Timeout
@@ -393,6 +396,7 @@ failover-chosen = { $node } wurde bestimmt
 failover-undecided = Noch kein Gewinner
 failover-choice-repaired = { $faults }, bevor ein anderer Knoten übernahm.
 failover-choice-recovered = Er war zurück, bevor ein anderer Knoten übernahm.
+failover-choice-remaining = Er führte bereits, also war keine Wahl nötig.
 failover-head-first = Er fragte zuerst
 failover-head-next = Er fragte in der entscheidenden Runde zuerst
 failover-head-ordered = Er fragte auf Anweisung
@@ -432,6 +436,7 @@ failover-choice-appointed =
         [requested] Er war synchron, also folgte der Controller der Anfrage.
        *[first_in_sync] Er stand auf der Liste der In-Sync-Replikas (ISR) vorn.
     }
+failover-choice-revoked = Der Controller hatte diese Ernennung schon widerrufen, als die Nachricht ankam.
 failover-choice-synchronous = Er war der synchrone Standby.
 failover-choice-only-replica = Kein anderes Replikat bewarb sich.
 failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-Ahead-Log (WAL) als { $rival }.
@@ -446,6 +451,7 @@ failover-passed-over =
        *[unreachable] { $node } hatte mehr Daten, antwortete aber nicht.
     }
 failover-absent-divided = kein anderer Knoten hätte gewinnen können
+failover-absent-skipped = die Wahl lief ohne { $nodes } weiter
 failover-winner-returned = { $node } konnte wieder teilnehmen
 failover-absent =
     { $choice ->
@@ -459,6 +465,7 @@ failover-absence =
         [paused] pausiert
         [no_service] { $service } war unerreichbar
         [lagging] im Rückstand
+        [skipped] keine rechtzeitige Antwort
         [out_of_sync] nicht synchron
        *[cut_off] abgeschnitten
     })

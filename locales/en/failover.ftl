@@ -29,12 +29,14 @@ failover-details = Details
 failover-at-once = at once
 failover-after = after { $time }
 failover-after-origin = { $time } after { $origin }
-failover-origin =
+failover-origin-fault = the fault
+failover-origin-failover = the previous failover
+failover-origin-wait = { $node } began to wait
+failover-origin-reunion = the leaders met
+failover-origin-detection = { $node } noticed
+failover-origin-loss = { $leader } was deposed
+failover-origin-action =
     { $id ->
-        [only] the fault
-        [failover] the previous failover
-        [silence] the silence began
-        [reaction] the first reaction
         [crash] the crash
         [pause] the pause
         [isolate] the isolation
@@ -46,16 +48,14 @@ failover-origin =
         [mend] the heal
         [rejoin] the heal
         [restart] the restart
-       *[other] { $is_last ->
-            [true] the last action
-           *[false] the earlier action
-        }
+       *[other] the action at { $time } ms
     }
 # $after is one of the three phrases above.
 failover-outcome = { $node } took over { $after }
 failover-outcome-first = { $node } became the first leader { $after }
 failover-outcome-again = { $node } leads again { $after }
 failover-outcome-recovered = { $node } recovered { $after }
+failover-outcome-revoked = { $node } claimed the leadership too late
 failover-outcome-reunited = { $node } prevailed { $after }
 
 ## What broke
@@ -105,7 +105,7 @@ failover-problem-no-service =
 failover-problem-rival =
     { $is_repair ->
         [true] Leaders { $leader } and { $rival } came into contact.
-       *[false] Leaders { $leader } and { $rival } were apart until a message got through.
+       *[false] { $leader } and { $rival } both led until one heard from the other.
     }
 failover-problem-former-rival = { $rival } had stopped leading, but its old messages still reached { $leader }.
 failover-problem-handover = Nothing failed: this was a planned handover.
@@ -125,8 +125,10 @@ failover-problem-unanswered =
     }
 failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
 failover-problem-unknown = { $leader } was running and connected at the time.
-failover-problem-outdated = { $node } passed on old messages that had waited during its pause.
-failover-problem-skipped = { $node } answered too late, so the last election's result skipped it.
+failover-problem-outdated = { $node } acted on an old message that had been held up.
+failover-problem-unannounced = { $node } didn't get the last election's result in time
+failover-problem-removed = { $node } never learned of its removal, and timed out without heartbeats.
+failover-problem-skipped = { $leader }'s election had left out { $node }
 failover-gave-up =
     { $service ->
         [database] It began to demote itself { $time } later.
@@ -150,10 +152,11 @@ failover-silence-clock = { $node }'s clock ran at the wrong rate
 ## Who noticed
 
 failover-noticed = { $node } noticed { $after }
-failover-noticed-silence = { $node } timed out after { $time } of silence
+failover-waited = { $node } timed out after waiting { $time }
 failover-went-first = { $node } acted after { $time }
 failover-gave-way = { $node } gave way { $after }
 failover-timed-out = { $node } timed out { $after }
+failover-timed-out-earlier = { $node } had already timed out at { $time } ms
 failover-reacted = { $node } reacted first
 failover-continued = { $node } continued the previous election
 failover-acted = { $node } didn't wait for a timeout
@@ -393,6 +396,7 @@ failover-chosen = { $node } was chosen
 failover-undecided = No winner yet
 failover-choice-repaired = { $faults } before another node took over.
 failover-choice-recovered = It was back before another node took over.
+failover-choice-remaining = It was already leading, so no election was needed.
 failover-head-first = It asked first
 failover-head-next = It asked first in the deciding round
 failover-head-ordered = It was told to ask
@@ -432,6 +436,7 @@ failover-choice-appointed =
         [requested] It was in sync, so the controller granted the request.
        *[first_in_sync] It was first on the controller's list of in-sync replicas (ISR).
     }
+failover-choice-revoked = The controller had already revoked that appointment when the news arrived.
 failover-choice-synchronous = It was the synchronous standby.
 failover-choice-only-replica = No other replica competed.
 failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.
@@ -446,6 +451,7 @@ failover-passed-over =
        *[unreachable] { $node } had more data but didn't answer.
     }
 failover-absent-divided = no other node could have won
+failover-absent-skipped = the election went ahead without { $nodes }
 failover-winner-returned = { $node } could take part again
 failover-absent =
     { $choice ->
@@ -459,6 +465,7 @@ failover-absence =
         [paused] paused
         [no_service] cut off from { $service }
         [lagging] lagging behind
+        [skipped] no answer in time
         [out_of_sync] out of sync
        *[cut_off] cut off
     })

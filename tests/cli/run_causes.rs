@@ -207,7 +207,7 @@ fn a_property_whose_assumption_fails_is_not_called_safe() {
         row(&standby, "Not guaranteed").unwrap().ends_with("because a standby appoints itself without an election")
     );
     let split = text("{algorithm: bully, until: 3s, script: [{at: 1s, partition: [[1, 2, 3], [4, 5]]}]}");
-    assert!(row(&split, "Protocol safety").unwrap().contains("It wasn't guaranteed: "), "{split}");
+    assert!(row(&split, "Protocol safety").unwrap().contains("when an assumption first failed: "), "{split}");
 }
 
 #[test]

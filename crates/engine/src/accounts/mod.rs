@@ -39,6 +39,7 @@ pub(crate) struct Moment<'a> {
     winner: Option<ProcessId>,
     /// A pending request to hand over or to change the voters.
     order: Option<&'a Cause>,
+    skips: &'a blame::Skips,
 }
 
 #[derive(Clone, Debug)]

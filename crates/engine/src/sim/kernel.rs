@@ -300,6 +300,7 @@ impl Kernel {
         // Don't round down to zero, or a process could keep setting the same timer without time advancing.
         let duration = self.runtimes[slot].clock.simulated_duration(duration).max(duration.min(1));
         let due = self.now.saturating_add(duration).min(END_OF_TIME);
+        self.timers.note_origin(slot, timer, self.facts.step.delivery.is_some());
         self.timers.set(slot, timer, self.now, due, self.step_event, &mut self.queue);
     }
 

@@ -19,9 +19,12 @@ pub struct TimerState {
     queued_for: Micros,
     /// The event that set the timer.
     pub set_by: EventId,
+    /// Whether that event was the delivery of a message. It is known only in a run with a history.
+    pub is_set_by_message: bool,
 }
 
-const IDLE: TimerState = TimerState { due: NEVER, set_at: 0, sequence: 0, queued_for: NEVER, set_by: 0 };
+const IDLE: TimerState =
+    TimerState { due: NEVER, set_at: 0, sequence: 0, queued_for: NEVER, set_by: 0, is_set_by_message: false };
 
 #[derive(Clone, Debug, Default)]
 pub struct Timers {
@@ -46,6 +49,11 @@ impl Timers {
     pub fn state(&self, slot: usize, timer: u8) -> Option<&TimerState> {
         let state = &self.states[slot][usize::from(timer)];
         (state.due != NEVER).then_some(state)
+    }
+
+    #[inline]
+    pub fn note_origin(&mut self, slot: usize, timer: u8, is_message: bool) {
+        self.states[slot][usize::from(timer)].is_set_by_message = is_message;
     }
 
     #[inline]

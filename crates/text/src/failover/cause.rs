@@ -28,7 +28,11 @@ impl Teller<'_> {
         match self.failover.cause.problem {
             Problem::Startup => t!("failover-started").into(),
             Problem::Paused => t!("failover-random-pause", node = leader),
-            Problem::Unheard(_, silence) | Problem::Unanswered(silence) => match silence {
+            Problem::Unheard(_, silence)
+            | Problem::Unanswered(silence)
+            | Problem::Skipped(_, silence)
+            | Problem::Unannounced(_, silence)
+            | Problem::RivalUnheard { silence, .. } => match silence {
                 Silence::Stopped(node) => t!("failover-random-pause", node),
                 Silence::Lost(_) | Silence::Retransmitted => t!("failover-packet-loss").into(),
                 Silence::Late => t!("failover-false-alarm").into(),
@@ -66,6 +70,12 @@ impl Teller<'_> {
                 t!("failover-problem-unheard", leader, node = self.name(process), has_closed = has_closed(process)),
                 silence,
             ),
+            Problem::RivalUnheard { node, rival, silence } => {
+                with_reason(t!("failover-problem-unheard", leader = rival, node, has_closed = false), silence)
+            }
+            Problem::Unannounced(node, silence) => with_reason(t!("failover-problem-unannounced", node), silence),
+            Problem::Removed(node) => t!("failover-problem-removed", node),
+            Problem::Skipped(node, silence) => with_reason(t!("failover-problem-skipped", node, leader), silence),
             Problem::Unanswered(silence) => with_reason(t!("failover-problem-unanswered", leader, service), silence),
             Problem::Outdated(node) => t!("failover-problem-outdated", node),
             Problem::NotPreferred => t!("failover-problem-not-preferred", leader),
@@ -85,7 +95,6 @@ fn with_reason(clause: String, silence: Silence) -> String {
         Silence::Disk(node) => t!("failover-silence-disk", node),
         Silence::Clock(node) => t!("failover-silence-clock", node),
         Silence::Late => t!("failover-silence-late").into(),
-        Silence::Skipped(node) => return t!("failover-problem-skipped", node),
         Silence::Unknown => return clause + ".",
     };
     t!("failover-because", clause, why)

@@ -1,7 +1,7 @@
 //! Gives the times of a failover, and says from which moment they count.
 
 use super::Teller;
-use crate::formatting::{format_duration, printed_span};
+use crate::formatting::{format_duration, format_instant, printed_span};
 use crate::t;
 use conclave_engine::accounts::failover::Mark;
 
@@ -25,18 +25,21 @@ impl Teller<'_> {
         let since = self.failover.since;
         let faults = self.failover.cause.faults.all();
         faults.iter().find(|it| it.mark.at != since.at)?;
-        let is_last = faults.iter().all(|it| it.mark.at <= since.at);
-        let id = match faults.iter().find(|it| it.mark == since).map(|it| it.action.fault.id()) {
-            Some(id) if faults.iter().any(|it| it.mark.at != since.at && it.action.fault.id() == id) => "other",
-            Some(id) => id,
-            None if self.sim.accounts().failovers().iter().any(|it| it.began < since && it.ended == Some(since)) => {
-                "failover"
+        if let Some(id) = faults.iter().find(|it| it.mark == since).map(|it| it.action.fault.id()) {
+            let is_ambiguous = faults.iter().any(|it| it.mark.at != since.at && it.action.fault.id() == id);
+            let id = if is_ambiguous { "other" } else { id };
+            return Some(t!("failover-origin-action", id, time = format_instant(since.at)));
+        }
+        if self.sim.accounts().failovers().iter().any(|it| it.began < since && it.ended == Some(since)) {
+            return Some(t!("failover-origin-failover").into());
+        }
+        Some(match self.failover.detection {
+            Some(it) if it.mark.at > since.at && since < self.failover.began => {
+                t!("failover-origin-wait", node = self.name(it.process))
             }
-            None if self.failover.detection.is_some_and(|it| it.means.timeout().is_some() && it.mark.at > since.at) => {
-                "silence"
-            }
-            None => "reaction",
-        };
-        Some(t!("failover-origin", id, is_last))
+            _ if self.failover.is_reunion() => t!("failover-origin-reunion").into(),
+            Some(it) if it.mark.at == since.at => t!("failover-origin-detection", node = self.name(it.process)),
+            _ => t!("failover-origin-loss", leader = self.old_leader()),
+        })
     }
 }

@@ -1,7 +1,7 @@
 //! The row that says who noticed, and how.
 
 use super::{Row, RowKind, Teller};
-use crate::formatting::{format_duration, printed_span};
+use crate::formatting::{format_duration, format_instant, printed_span};
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
@@ -17,12 +17,15 @@ impl Teller<'_> {
             Means::Rival(_) | Means::SteppedDown(_) if self.failover.is_reunion() => {
                 t!("failover-gave-way", node, after = self.after(detection.mark))
             }
+            _ if detection.mark.at < self.failover.since.at && detection.means.timeout().is_some() => {
+                t!("failover-timed-out-earlier", node, time = format_instant(detection.mark.at))
+            }
             _ if detection.mark.at <= self.failover.since.at => t!("failover-reacted", node),
             _ if self.failover.previous.is_none() => {
                 t!("failover-went-first", node, time = self.time_until(detection.mark))
             }
             _ if detection.timer_set == Some(self.failover.since) && !self.failover.counts_from_fault() => {
-                t!("failover-noticed-silence", node, time = self.time_until(detection.mark))
+                t!("failover-waited", node, time = self.time_until(detection.mark))
             }
             _ if detection.mark <= self.failover.began
                 && !self.failover.counts_from_fault()
@@ -45,7 +48,7 @@ impl Teller<'_> {
     fn describe_countdown(&self, detection: Detection) -> Option<String> {
         let Failover { countdown, since, .. } = self.failover;
         let from = match detection.means {
-            Means::Timeout(waited) => detection.mark.at - waited,
+            Means::Timeout(_) => detection.last_heard?,
             means => means.timeout().and(countdown.from)?,
         };
         let gap = Some(printed_span(from.min(since.at), from.max(since.at))).filter(|&gap| gap > 0)?;
@@ -55,7 +58,7 @@ impl Teller<'_> {
         }
         let node = self.name(detection.process);
         let is_earlier = from < since.at;
-        let origin = self.origin().unwrap_or_else(|| t!("failover-origin", id = "only", is_last = true));
+        let origin = self.origin().unwrap_or_else(|| t!("failover-origin-fault").into());
         (self.failover.counts_from_fault() && detection.mark.at > since.at)
             .then(|| t!("failover-countdown", service = self.service, is_earlier, origin, node, time))
     }

@@ -5,7 +5,7 @@ use crate::action_text::describe_fault;
 use crate::formatting::{format_list, format_node_set};
 use crate::t;
 use conclave_engine::accounts::failover::Faults;
-use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, NodeSet, ProcessId, Target};
+use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, Micros, NodeSet, ProcessId, Target};
 
 /// More kinds of fault than this are only counted. Details lists them.
 const MAX_CLAUSES: usize = 3;
@@ -37,11 +37,18 @@ impl Teller<'_> {
     pub(super) fn clause(&self, actions: &[&Action]) -> String {
         let action = actions[0];
         if has_only_target(action) {
-            let names: Vec<String> = actions
+            // "Leader" comes last, so that it can't be read as a title of the other nodes.
+            let (leaders, others): (Vec<&Action>, Vec<&Action>) =
+                actions.iter().partition(|it| it.target == self.failover.previous);
+            let names: Vec<String> = [others, leaders]
+                .concat()
                 .iter()
-                .filter_map(|action| action.target)
-                .map(|process| match process {
-                    _ if Some(process) == self.failover.previous && !matches!(action.fault, Fault::Restart(_)) => {
+                .filter_map(|action| action.target.map(|process| (process, action.at)))
+                .map(|(process, at)| match process {
+                    _ if Some(process) == self.failover.previous
+                        && !matches!(action.fault, Fault::Restart(_))
+                        && self.was_leader(process, at) =>
+                    {
                         t!("failover-the-leader", node = process, service = self.service)
                     }
                     _ if self.sim.topology().servers == 1 && !process.is_node() => {
@@ -65,6 +72,11 @@ impl Teller<'_> {
             }
             fault => describe_fault(self.words, self.sim, fault, action.target.map(Target::Process)),
         }
+    }
+
+    fn was_leader(&self, node: ProcessId, at: Micros) -> bool {
+        let tenure = self.sim.facts().tenures().iter().rfind(|it| it.process == node && it.from <= at);
+        tenure.is_some_and(|it| it.until.is_none_or(|until| until >= at))
     }
 
     /// The node that these actions cut from all servers of an ensemble. The picture draws those links as one.

@@ -180,9 +180,13 @@ impl Teller<'_> {
             self.failover.detection.is_some_and(|it| it.process != node || matches!(it.means, Means::LowerRival(_)));
         Some(match self.failover.previous {
             None => t!("failover-outcome-first", node, after),
-            _ if matches!(win.choice, Choice::Recovered(_)) => t!("failover-outcome-recovered", node, after),
-            _ if self.failover.is_reunion() && has_held_out => t!("failover-outcome-reunited", node, after),
-            Some(previous) if previous == node => t!("failover-outcome-again", node, after),
+            _ if win.choice == Choice::Revoked => t!("failover-outcome-revoked", node),
+            Some(previous) if self.failover.is_recovery() && previous != node => t!("failover-kept", node),
+            _ if self.failover.is_recovery() => t!("failover-outcome-recovered", node, after),
+            _ if self.failover.is_reunion() && has_held_out && win.was_leading => {
+                t!("failover-outcome-reunited", node, after)
+            }
+            Some(previous) if previous == node || win.was_leading => t!("failover-outcome-again", node, after),
             Some(_) => t!("failover-outcome", node, after),
         })
     }

@@ -22,6 +22,7 @@ impl Teller<'_> {
     /// The comparison that decided.
     fn describe_choice(&self, win: &Win) -> String {
         match win.choice {
+            Choice::Recovered(_) if self.failover.previous != Some(win.node) => t!("failover-choice-remaining").into(),
             Choice::Recovered(ref repairs) => match self.name_faults(repairs) {
                 Some(faults) => t!("failover-choice-repaired", faults),
                 None => t!("failover-choice-recovered").into(),
@@ -73,6 +74,7 @@ impl Teller<'_> {
             Choice::FirstToAcquire => t!("failover-choice-acquired", service = self.service),
             Choice::OutwaitedOwnLease => t!("failover-choice-own-lease").into(),
             Choice::Appointed(..) => t!("failover-choice-appointed", rule = win.choice.id()),
+            Choice::Revoked => t!("failover-choice-revoked").into(),
             Choice::SynchronousStandby => t!("failover-choice-synchronous").into(),
             Choice::OnlyReplica => t!("failover-choice-only-replica").into(),
             Choice::MostWal(rival, lead) => t!("failover-choice-most-wal", rival, lead = format_bytes(lead)),
@@ -91,8 +93,12 @@ impl Teller<'_> {
         }
         let faults =
             self.failover.defeats().fold(win.faults.clone(), |faults, (attempt, ..)| faults.without(&attempt.faults));
+        let absent = |absence| -> NodeSet { win.absent.iter().filter(|it| it.1 == absence).map(|it| it.0).collect() };
         if let Some(faults) = self.name_later_faults(&faults) {
-            let clause = if matches!(win.choice, Choice::HighestId(_)) {
+            let skipped = absent(Absence::Skipped);
+            let clause = if !skipped.is_empty() {
+                t!("failover-absent-skipped", nodes = format_node_set(skipped))
+            } else if matches!(win.choice, Choice::HighestId(_)) {
                 t!("failover-winner-returned", node = win.node)
             } else {
                 t!("failover-absent-divided").into()
@@ -106,9 +112,10 @@ impl Teller<'_> {
             (Absence::NoService, "no_service"),
             (Absence::OutOfSync, "out_of_sync"),
             (Absence::Lagging, "lagging"),
+            (Absence::Skipped, "skipped"),
         ];
         let describe = |(absence, state)| {
-            let nodes: NodeSet = win.absent.iter().filter(|it| it.1 == absence).map(|it| it.0).collect();
+            let nodes = absent(absence);
             (!nodes.is_empty())
                 .then(|| t!("failover-absence", nodes = format_node_set(nodes), state, service = self.service_name()))
         };

@@ -6,6 +6,7 @@ mod failover {
     mod combined_faults;
     mod evidence;
     mod helpers;
+    mod later_failovers;
     mod replay;
     mod services;
     mod tcp;

@@ -41,29 +41,18 @@ fn successors(sim: &dyn Simulation, node: ProcessId) -> impl DoubleEndedIterator
     (1..count).map(move |steps| topology.process_at((topology.slot(node) + steps * stride) % count))
 }
 
-/// If nothing kept the heartbeats away, a late acknowledgment may have made the election's result skip a node.
+/// A node gets heartbeats from its nearest predecessor that has them, so this judges each link back to the leader.
 fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
-    let skipping = |wait: Wait, sender| {
-        let late = wait.for_replies(sender).filter(|it| it.silence == Silence::Delayed)?;
-        Some(Blame { silence: Silence::Skipped(wait.waiter), ..late })
-    };
-    trace_back(wait, leader, Wait::for_heartbeats).or_else(|| trace_back(wait, leader, skipping))
-}
-
-/// A node gets heartbeats from its nearest predecessor that has them, so this `judges` each link back to the leader.
-fn trace_back<'a>(
-    wait: Wait<'a>,
-    leader: ProcessId,
-    judges: fn(Wait<'a>, ProcessId) -> Option<Blame>,
-) -> Option<Blame> {
     let mut ways = Vec::new();
     // The ring closed around the higher IDs when it elected this leader.
     let gone = higher_ids(wait.sim, leader);
+    let reached = wait.sim.facts().within_reach(leader.into(), &|from, to| wait.sim.node(to).hears(from));
     for sender in successors(wait.sim, wait.waiter).rev().filter(|&node| !gone.contains(node)) {
-        let link = judges(wait, sender);
-        let is_skipped = link.as_ref().is_some_and(|it| it.silence == Silence::Stopped(sender));
+        let link = wait.for_heartbeats(sender);
+        let is_skipped =
+            !reached.contains(sender) || link.as_ref().is_some_and(|it| it.silence == Silence::Stopped(sender));
         if sender != leader && !is_skipped && link.as_ref().is_none_or(|it| !it.is_certain) {
-            ways.extend(trace_back(Wait { waiter: sender, ..wait }, leader, judges));
+            ways.extend(explain_timeout(Wait { waiter: sender, ..wait }, leader));
         }
         ways.extend(link);
         if sender == leader || !is_skipped {

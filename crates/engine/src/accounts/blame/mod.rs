@@ -4,8 +4,10 @@
 //! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
 //! 2. Otherwise, `deposed` in `quorum`, `ranking` or `service` finds the processes that gave up on it, and asks why
 //!    (`suspicions`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
+//!    After an earlier failover, a node may also have been left out of its election (`skips`), or have acted on an old
+//!    message (`trail`).
 //! 3. The strategies can add to that cause: another failure of the leader ([`amend`]), an earlier fault that sped up the
-//!    detection ([`head_start`]), a change of the voters (`quorum::reconfiguration`), timeouts forced at the same instant
+//!    detection ([`head_start`]), a change of the voters (`quorum::reconfiguration` and `removal`), timeouts forced at the same instant
 //!    (`orders::forced_at`), and the repair of a service (`service::dismissed_after_repair`). They [`revise`] it
 //!    if the leader recovers, and other faults then depose it.
 //!
@@ -20,11 +22,14 @@ pub(super) mod quorum;
 pub(super) mod ranking;
 pub(super) mod service;
 mod silence;
+mod skips;
 mod suspicions;
+mod trail;
 
 pub(super) use breaks::{breaks_since, needed, repairs_since, separating, stopping};
 pub use faults::Faults;
 pub(super) use silence::{Blame, Wait};
+pub(super) use skips::Skips;
 pub(super) use suspicions::{explain_suspicion, tenure_start};
 
 use super::Moment;
@@ -57,15 +62,15 @@ pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, pro
     }
 }
 
-/// For a `failover` whose `leader` had recovered, and is now lost after all, for a `cause` with other faults. If those came
-/// first, the failure from which it recovered did no lasting harm. Otherwise, that failure began the silence.
+/// For a `failover` whose `leader` had carried on, and is now lost after all, for a `cause` with other faults. If those came
+/// first, or if another leader had failed, the earlier failure did no lasting harm. Otherwise, it began the silence.
 pub(super) fn revise(now: Moment, failover: &mut Failover, leader: ProcessId, cause: Cause) {
     let Some(last_fault) = cause.faults.all().last() else { return };
-    let has_recovered = failover.is_recovery() && failover.previous == Some(leader);
-    if !has_recovered || cause.faults.without(&failover.cause.faults) != cause.faults {
+    if !failover.is_recovery() || cause.faults.without(&failover.cause.faults) != cause.faults {
         return;
     }
-    if last_fault.mark < failover.began {
+    if last_fault.mark < failover.began || failover.previous != Some(leader) {
+        failover.previous = Some(leader);
         failover.cause = cause;
         failover.start_clock(now.sim, Mark { at: tenure_start(now.sim, leader), ..Mark::default() });
     } else {

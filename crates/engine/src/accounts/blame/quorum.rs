@@ -1,6 +1,7 @@
 //! Why a quorum has left a leader that runs and is connected.
 
 use super::breaks::{Only, needed_among, stops_since};
+use super::trail::trail;
 use super::{Blame, Faults, Wait, explain_suspicion, tenure_start};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem, Silence};
@@ -11,6 +12,7 @@ use crate::sim::{Members, NodeSet, ProcessId, QuorumKind, Role, Simulation};
 /// The cause, and who noticed. The loss goes back to the reaction `first`.
 pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cause, Option<Detection>) {
     let sim = now.sim;
+    let first = first.and_then(|it| since_election(now, leader, it));
     let suspicion = first.and_then(|it| it.suspicion);
     if let Some(order) = now.order.filter(|_| suspicion.is_none_or(|it| follows_order(sim, leader, it))) {
         let as_ordered = |it: Detection| {
@@ -31,6 +33,19 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
         cause.problem = problem;
     }
     (cause, Some(noticed))
+}
+
+/// The trail to `first` can end at the leader's own campaign, if a node has had no leader since. That node's next
+/// timeout then takes its place.
+fn since_election<'a>(now: Moment<'a>, leader: ProcessId, first: &'a Reaction) -> Option<&'a Reaction> {
+    let elected_at = tenure_start(now.sim, leader);
+    if first.node != leader || first.mark.at >= elected_at {
+        return Some(first);
+    }
+    let involved: NodeSet = trail(now.sim, now.step.process?, elected_at).iter().map(|it| it.node).collect();
+    let mut reactions =
+        now.sim.journal().reactions().filter(|it| it.mark.at > elected_at && involved.contains(it.node));
+    reactions.find(|it| it.suspicion.is_some_and(|it| it.means.timeout().is_some()))
 }
 
 /// Whether a pending order explains this `suspicion`: the leader told the node to campaign, or gave up by itself. A leader
@@ -75,6 +90,12 @@ pub fn reconfiguration(now: Moment, leader: ProcessId, original: Members, detect
     change.map(|it| it.faults.clone()).unwrap_or_default()
 }
 
+/// Explains a silence that no fault does, if a `change` of the membership has made the leader stop sending to that node.
+pub fn removal(sim: &dyn Simulation, leader: ProcessId, cause: &Cause, change: &Faults) -> Option<Cause> {
+    let Problem::Unheard(node, Silence::Unknown) = cause.problem else { return None };
+    (!sim.members_of(leader).may_vote(node)).then(|| Cause { problem: Problem::Removed(node), faults: change.clone() })
+}
+
 pub fn follows(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bool {
     sim.node(node).known_leader() == Some(leader) && sim.node(node).role() != Role::Candidate
 }
@@ -109,7 +130,12 @@ fn lacked_replies(now: Moment, step_down: Detection) -> Option<Cause> {
 fn deserted(now: Moment, leader: ProcessId, one: Cause) -> Cause {
     // A voter's loyalty, such as a lease that it has granted, can end before its own timer does.
     let since = now.sim.now().saturating_sub(now.sim.failover_rules().timeout);
-    let silences = of_peers(now, leader, |waiter| Wait::new(now.sim, waiter, since).for_heartbeats(leader));
+    let silences = of_peers(now, leader, |waiter| {
+        let wait = Wait::new(now.sim, waiter, since);
+        // A Zab follower also waits for the leader's answers.
+        let replies = || wait.for_replies(leader).filter(|it| it.is_certain && !now.rules.counts_votes);
+        wait.for_heartbeats(leader).map(|it| if it.is_certain { it } else { replies().unwrap_or(it) })
+    });
     let faults = break_quorum(now, leader, &silences);
     match example(&silences, &faults) {
         _ if faults.is_empty() => one,

@@ -1,5 +1,6 @@
 //! Why a leader was lost where the highest ID leads. One node's suspicion is enough to start an election.
 
+use super::trail::{late_prompt, reaction_before, trail};
 use super::{Blame, Faults, Wait, explain_suspicion, needed, repairs_since, tenure_start};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem, Silence, higher_ids};
@@ -19,12 +20,13 @@ pub(super) fn cutting_off(now: Moment, leader: ProcessId, followers: NodeSet) ->
 }
 
 /// Two leaders have met. Names the latest of the repairs between them and of the faults that had blocked or delayed their
-/// messages. Such a fault gives way to the action that undid it.
+/// messages. Such a fault gives way to the action that undid it. Without any, it names what made one of them skip the other.
 pub(super) fn reunion(now: Moment, leader: ProcessId, rival: ProcessId) -> Cause {
     let sim = now.sim;
     let is_end = |node| node == leader || node == rival;
     let since = tenure_start(sim, leader).min(tenure_start(sim, rival));
     let mut faults = repairs_since(sim, since, &|from, to| is_end(from) && is_end(to));
+    let still_leads = sim.facts().running_leaders().contains(rival);
     let recently = sim.now().saturating_sub(sim.failover_rules().timeout);
     for (waiter, sender) in [(leader, rival), (rival, leader)] {
         let wait = Wait::new(sim, waiter, recently);
@@ -32,23 +34,28 @@ pub(super) fn reunion(now: Moment, leader: ProcessId, rival: ProcessId) -> Cause
             matches!(it.silence, Silence::Cut | Silence::Lost(_) | Silence::Retransmitted | Silence::Delayed)
         });
         let causes = blame.iter().flat_map(|it| it.faults.all());
-        faults.merge(&Faults::of(causes.map(|it| sim.journal().reversal_of(it).unwrap_or(it))));
+        faults.merge(&Faults::of(causes.map(|it| sim.journal().reversal_of(it).filter(|_| still_leads).unwrap_or(it))));
     }
-    let still_leads = sim.facts().running_leaders().contains(rival);
     if !still_leads && now.rules.relays() {
         // A node that resumes passes on the heartbeats that waited during its pause.
         faults.merge(&repairs_since(sim, recently, &|from, to| from == to));
     }
     let problem = if still_leads { Problem::Rival(rival) } else { Problem::FormerRival(rival) };
-    Cause { problem, faults: Faults::of(faults.all().last()) }
+    let skip = [rival, leader].into_iter().find_map(|it| now.skips.of(it));
+    match skip {
+        Some(blame) if faults.is_empty() => Cause { problem, faults: blame.faults.clone() },
+        _ => Cause { problem, faults: Faults::of(faults.all().last()) },
+    }
 }
 
-/// Why a `leader` that runs and is connected was lost, and who noticed. The loss goes back to the reaction `first`.
+/// Why a `leader` that runs and is connected was lost, and who noticed.
 ///
 /// A ring's leader steps down as soon as an election reaches it. A Bully coordinator answers the challenge and stays, so
 /// it is lost only when another node wins.
-pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cause, Option<Detection>) {
+pub fn deposed(now: Moment, leader: ProcessId) -> (Cause, Option<Detection>) {
     let sim = now.sim;
+    let trail = trail(sim, now.step.process.unwrap_or(leader), tenure_start(sim, leader));
+    let first = trail.last();
     let followed = sim.node(leader).known_leader().filter(|&it| it != leader && sim.node(it).is_leader());
     if let Some(rival) = followed.filter(|_| now.winner.is_none()) {
         return (reunion(now, leader, rival), None);
@@ -64,7 +71,7 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
             let Blame { silence, faults, .. } = unanswered(wait, sim.nodes_where(|node| node.id() != leader));
             Cause { problem: Problem::Unanswered(silence), faults }
         }
-        _ => first.and_then(|it| explain_suspicion(now, leader, it)).unwrap_or(Problem::Displaced.into()),
+        _ => explain_election(now, leader, &trail).unwrap_or(Problem::Displaced.into()),
     };
     // A lower ID wins only if the leader and every node in between fail to answer it.
     if let Some(candidacy) = now.winner.and_then(|winner| sim.facts().candidacies().latest_of(winner)) {
@@ -80,6 +87,68 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
         _ => Some(suspicion),
     };
     (cause, detection)
+}
+
+/// Why the last node of the `trail` started the election. The first of these that has any evidence is the cause:
+///
+/// 1. an action that the node obeyed,
+/// 2. the leader's own election, if it left out a node that has not followed the leader since,
+/// 3. what held up this election, if it began before the leader won,
+/// 4. what made the node follow a rival that it is connected to, or else what kept that rival's heartbeats away,
+/// 5. what kept the leader's heartbeats or its announcement away,
+/// 6. the same as 4 for any other rival, or else any message that was held up.
+fn explain_election(now: Moment, leader: ProcessId, trail: &[&Reaction]) -> Option<Cause> {
+    let sim = now.sim;
+    let first = *trail.last()?;
+    let earlier = sim.journal().reactions().rev().filter(|it| it.node == first.node && it.mark < first.mark);
+    let was_electing = earlier.take_while(|it| !it.is_settled).any(|it| it.suspicion.is_some());
+    let own = match explain_suspicion(now, leader, first) {
+        Some(Cause { problem: Problem::Unheard(node, silence), faults }) if was_electing => {
+            Some(Cause { problem: Problem::Unannounced(node, silence), faults })
+        }
+        Some(cause) if !matches!(cause.problem, Problem::Unheard(..)) && !cause.faults.is_empty() => {
+            return Some(cause);
+        }
+        own => own,
+    };
+    let held_up = || trail.iter().find_map(|it| late_prompt(sim, it));
+    let rival = followed_rival(now, leader, first).filter(|_| !was_electing);
+    left_out(now, leader, trail)
+        .or_else(|| held_up().filter(|_| first.mark.at <= tenure_start(sim, leader)))
+        .or_else(|| {
+            rival
+                .clone()
+                .filter(|_| first.old_leader.is_some_and(|it| sim.node(first.node).connected_nodes().contains(it)))
+        })
+        .or_else(|| own.clone().filter(|it| !it.faults.is_empty()))
+        .or(rival)
+        .or_else(held_up)
+        .or(own)
+}
+
+/// A skipped node challenges the leader itself. In a ring, it also keeps the heartbeats from the nodes behind it.
+fn left_out(now: Moment, leader: ProcessId, trail: &[&Reaction]) -> Option<Cause> {
+    let sim = now.sim;
+    let first = trail.last()?;
+    let could_be_skipped =
+        if now.rules.relays() { sim.nodes_where(|it| it.id() != leader) } else { higher_ids(sim, leader) };
+    let relays = sim.topology().nodes().filter(|_| now.rules.relays() && first.old_leader == Some(leader));
+    trail.iter().rev().map(|it| it.node).chain(relays).find_map(|node| {
+        let blame = now.skips.of(node)?;
+        let has_followed = reaction_before(sim, node, first.mark).is_some_and(|it| it.leader == Some(leader));
+        let cause = Cause { problem: Problem::Skipped(node, blame.silence), faults: blame.faults.clone() };
+        (could_be_skipped.contains(node) && !has_followed).then_some(cause)
+    })
+}
+
+fn followed_rival(now: Moment, leader: ProcessId, first: &Reaction) -> Option<Cause> {
+    let node = first.node;
+    let rival = first.old_leader.filter(|&it| it != leader && it != node)?;
+    reaction_before(now.sim, node, first.mark).and_then(|it| late_prompt(now.sim, it)).or_else(|| {
+        let Blame { silence, faults, .. } =
+            (now.rules.explain_timeout)(Wait::before(now.sim, first.suspicion?), rival)?;
+        Some(Cause { problem: Problem::RivalUnheard { node, rival, silence }, faults })
+    })
 }
 
 /// Any election deposes a ring's leader. In Bully, a node wins on its own only if no other node outranks it.

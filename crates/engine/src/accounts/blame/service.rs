@@ -1,9 +1,10 @@
 //! Why a leader has lost its place at a service. Each algorithm's `explain_timeout` says which links it relies on.
 
+use super::trail::late_prompt;
 use super::{Blame, Faults, Wait};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Failover, Problem};
-use crate::sim::journal::{Detection, Means};
+use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{ProcessId, Simulation};
 
 /// Whether `node` `connects` to a server that connects to a majority of the servers.
@@ -28,7 +29,8 @@ pub fn dismissed_after_repair(failover: &mut Failover) {
 /// For a `leader` that runs and is connected. The first `detection` is its own step-down, or its expiry elsewhere.
 pub fn deposed(now: Moment, leader: ProcessId, detection: Option<Detection>) -> Cause {
     let sim = now.sim;
-    let ordered_or = |problem: Problem| now.order.cloned().unwrap_or(problem.into());
+    let late_news = || late_prompt(sim, sim.journal().reactions().next_back().filter(|it| it.mark == Mark::now(sim))?);
+    let ordered_or = |problem: Problem| now.order.cloned().or_else(late_news).unwrap_or(problem.into());
     let Some(detection) = detection else { return ordered_or(Problem::Displaced) };
     let reaction = sim.journal().reactions().rfind(|it| it.mark == detection.mark);
     if let Some(order) = reaction.and_then(|it| it.order.as_ref()) {

@@ -29,7 +29,7 @@ pub struct Wait<'a> {
 }
 
 /// Why messages didn't arrive in time.
-#[derive(Clone, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Blame {
     pub silence: Silence,
     pub faults: Faults,

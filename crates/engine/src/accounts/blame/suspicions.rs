@@ -1,7 +1,8 @@
 //! Explains why a node gave up on a leader that was running and connected.
 
 use super::breaks::stops_since;
-use super::{Blame, Faults, Wait, repairs_since};
+use super::trail::late_prompt;
+use super::{Blame, Faults, Wait};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem};
 use crate::sim::facts::StepDownCause;
@@ -38,11 +39,11 @@ pub fn explain_suspicion(now: Moment, leader: ProcessId, first: &Reaction) -> Op
             (Problem::Joined(node), crash.filter(|it| it.mark.at > elected_at))
         }
         _ if node == leader => return None,
-        Means::Message(sender)
+        Means::Message(_)
             if !sim.has_terms()
-                && let Some(resume) = resumed_with_backlog(sim, [node, sender], first) =>
+                && let Some(cause) = late_prompt(sim, first) =>
         {
-            return Some(resume);
+            return Some(cause);
         }
         means => {
             // A wait that began under an earlier leader counts from this one's win, but for at least one timeout.
@@ -68,15 +69,6 @@ pub fn explain_suspicion(now: Moment, leader: ProcessId, first: &Reaction) -> Op
     };
     faults.merge(&Faults::of(&first.order));
     Some(Cause { problem, faults })
-}
-
-/// A node that has just resumed can pass on the messages of an earlier election.
-fn resumed_with_backlog(sim: &dyn Simulation, nodes: [ProcessId; 2], first: &Reaction) -> Option<Cause> {
-    let (_, sent) = first.prompt?;
-    nodes.into_iter().find_map(|node| {
-        let faults = repairs_since(sim, sent.at, &|from, to| from == node && to == node);
-        (!faults.is_empty()).then_some(Cause { problem: Problem::Outdated(node), faults })
-    })
 }
 
 /// The repairs of these `faults` without which the node couldn't have challenged the leader. It can get around a single

@@ -44,10 +44,22 @@ pub enum Problem {
     Joined(ProcessId),
     /// This node timed out while it was cut off, and has brought its election back.
     Returned(ProcessId),
-    /// This node has resumed, and passed on the messages of an earlier election.
+    /// This node has acted on a message that a pause or the network had held up.
     Outdated(ProcessId),
     /// The leader was running, but this process didn't hear from it in time.
     Unheard(ProcessId, Silence),
+    /// This node was still in the leader's election, and didn't get its result in time.
+    Unannounced(ProcessId, Silence),
+    /// This node gets no heartbeats, because it was removed from the cluster without learning of that.
+    Removed(ProcessId),
+    /// The leader's election had gone ahead without this node, whose answer didn't arrive in time.
+    Skipped(ProcessId, Silence),
+    /// This `node` followed a `rival` of the leader, and didn't hear from that one in time.
+    RivalUnheard {
+        node: ProcessId,
+        rival: ProcessId,
+        silence: Silence,
+    },
     /// The leader was running, but didn't get its replies in time.
     Unanswered(Silence),
     /// The controller prefers another broker.
@@ -74,8 +86,6 @@ pub enum Silence {
     Disk(ProcessId),
     /// This process's clock was off.
     Clock(ProcessId),
-    /// This node's acknowledgment was late, so the election's result went around it.
-    Skipped(ProcessId),
     /// The timeout was too short, whether or not an action made it so.
     Late,
     /// The journal doesn't say.
@@ -101,7 +111,11 @@ impl Problem {
             Problem::Joined(_) => "joined",
             Problem::Returned(_) => "returned",
             Problem::Outdated(_) | Problem::FormerRival(_) => "outdated",
-            Problem::Unheard(..) => "unheard",
+            Problem::Unheard(..)
+            | Problem::Unannounced(..)
+            | Problem::Removed(_)
+            | Problem::Skipped(..)
+            | Problem::RivalUnheard { .. } => "unheard",
             Problem::Unanswered(_) => "unanswered",
             Problem::NotPreferred => "not_preferred",
             Problem::SteppedDown(_) => "stepped_down",

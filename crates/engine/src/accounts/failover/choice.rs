@@ -1,6 +1,7 @@
 //! Who won a failover, and which comparison decided it.
 
 use super::{Failover, Faults, Mark};
+use crate::accounts::Moment;
 use crate::accounts::blame::{repairs_since, separating};
 use crate::sim::{NodeSet, ProcessId, ServerRank, Simulation, Status, Term};
 
@@ -10,9 +11,11 @@ pub struct Win {
     pub node: ProcessId,
     pub term: Option<Term>,
     pub choice: Choice,
+    /// Whether it already led when the failover began.
+    pub was_leading: bool,
     /// The nodes that might have won instead. The old leader and its side count only where IDs decide.
     pub absent: Vec<(ProcessId, Absence)>,
-    /// The faults that left each of its voters without a quorum of its own, or that brought a higher ID back.
+    /// The faults that left each of its voters without a quorum of its own, that brought it back, or that silenced a higher ID.
     pub faults: Faults,
 }
 
@@ -27,6 +30,8 @@ pub enum Absence {
     OutOfSync,
     /// It had less data than the winner.
     Lagging,
+    /// It was connected, but the election got no answer from it in time.
+    Skipped,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -37,7 +42,8 @@ pub struct OtherWinner {
 }
 
 impl Win {
-    pub(crate) fn new(sim: &dyn Simulation, failover: &Failover, node: ProcessId, choice: Choice) -> Win {
+    pub(crate) fn new(now: Moment, failover: &Failover, node: ProcessId, choice: Choice) -> Win {
+        let sim = now.sim;
         let all = sim.members().voters;
         let rivals = match choice {
             Choice::HighestId(rivals) | Choice::Appointed(Appointment::InSync, rivals) => rivals,
@@ -46,6 +52,7 @@ impl Win {
             | Choice::Appointed(..)
             | Choice::Recovered(_)
             | Choice::KeptSession
+            | Choice::Revoked
             | Choice::SynchronousStandby => NodeSet::default(),
             _ => all,
         };
@@ -65,6 +72,7 @@ impl Win {
                 Some(if sim.has_service() { Absence::NoService } else { Absence::CutOff })
             }
             Status::Up => match choice {
+                Choice::HighestId(_) => now.skips.of(other).map(|_| Absence::Skipped),
                 Choice::Appointed(..) => Some(Absence::OutOfSync),
                 Choice::FirstOfEquals { lagging, .. } => lagging.contains(other).then_some(Absence::Lagging),
                 _ => None,
@@ -79,17 +87,24 @@ impl Win {
         };
         let mut absent: Vec<_> =
             (rivals - beaten).nodes().filter(is_told).filter_map(|it| Some((it, absence(it)?))).collect();
-        if matches!(absent[..], [(only, Absence::Down | Absence::Paused)] if Some(only) == failover.previous) {
+        if matches!(absent[..], [(only, Absence::Down | Absence::Paused | Absence::Skipped)] if Some(only) == failover.previous)
+        {
             absent.clear();
         }
+        let skips: Vec<_> =
+            absent.iter().filter(|it| it.1 == Absence::Skipped).filter_map(|it| now.skips.of(it.0)).collect();
         let faults = match (&choice, failover.previous) {
+            _ if !skips.is_empty() => Faults::of(skips.iter().flat_map(|it| it.faults.all())),
             (&Choice::Votes { head: Head::Only, voters, .. }, _) => separating(sim, voters, all),
             (Choice::HighestId(_), Some(old)) if higher_ids(sim, old).contains(node) && !failover.is_reunion() => {
                 Faults::of(repairs_since(sim, 0, &|from, _| from == node).all().last())
             }
             _ => Faults::default(),
         };
-        Win { mark: Mark::now(sim), node, term: sim.node(node).term(), choice, absent, faults }
+        let began = failover.began.at;
+        let earlier = sim.facts().tenures().iter().rfind(|it| it.process == node && it.from < began);
+        let was_leading = earlier.is_some_and(|it| it.until.is_none_or(|until| until >= began));
+        Win { mark: Mark::now(sim), node, term: sim.node(node).term(), choice, was_leading, absent, faults }
     }
 }
 
@@ -124,6 +139,8 @@ pub enum Choice {
     OutwaitedOwnLease,
     /// The Kafka controller appointed it, passing over these earlier replicas.
     Appointed(Appointment, NodeSet),
+    /// The controller had appointed it, but had chosen another broker by the time that news arrived.
+    Revoked,
     SynchronousStandby,
     /// No other replica competed.
     OnlyReplica,
@@ -192,6 +209,7 @@ impl Choice {
             Choice::Appointed(Appointment::Unclean, _) => "unclean",
             Choice::Appointed(Appointment::Preferred, _) => "preferred",
             Choice::Appointed(Appointment::Requested, _) => "requested",
+            Choice::Revoked => "revoked",
             Choice::SynchronousStandby => "synchronous_standby",
             Choice::OnlyReplica => "only_replica",
             Choice::MostWal(..) => "most_wal",

@@ -104,8 +104,9 @@ impl Accounts<'_> {
         times.dedup();
         let kind_at = |time| match spans.iter().find(|span| (span.from..span.until).contains(&time)) {
             Some(span) => span.kind,
-            // A service needs no further timeout, and the campaigns against a working leader aren't told apart.
-            None if self.sim.has_service() || time < failover.began.at => PhaseKind::Election,
+            // A service needs no further timeout.
+            None if self.sim.has_service() => PhaseKind::Election,
+            None if time < failover.began.at => PhaseKind::StillLeading,
             None => PhaseKind::Retry,
         };
         let mut phases: Vec<Phase> =

@@ -1,6 +1,6 @@
 //! Follows the attempts of an algorithm in which each candidate collects its own votes.
 
-use super::defeats::find_defeat;
+use super::defeats::{find_defeat, find_past_defeat};
 use crate::accounts::failover::{Attempt, Choice, Defeat, Failover, Head};
 use crate::sim::facts::{Candidacy, Motive, Step, has_purpose};
 use crate::sim::journal::Mark;
@@ -30,6 +30,9 @@ impl Failover {
             if let Some(candidacy) = candidacies.latest_of(node).filter(is_current) {
                 self.add_campaign(sim, step, candidacy);
             }
+        }
+        if is_new && self.began == Mark::now(sim) {
+            self.add_past_campaigns(sim);
         }
         for index in 0..self.attempts.len() {
             let attempt = &mut self.attempts[index];
@@ -62,13 +65,32 @@ impl Failover {
             attempt.candidacy = candidacy.step;
             attempt.asks_for = candidacy.asks_for;
         } else if candidacy.asks_for.is_some() && sim.facts().takes_part(node) {
-            self.add_attempt(Attempt {
-                asks_for: candidacy.asks_for,
-                needed: sim.members_of(node).quorum(),
-                is_ordered: matches!(candidacy.motive, Some(Motive::Ordered | Motive::Prompted(_))),
-                ..Attempt::new(node, candidacy.proposed_term(), Mark { at: candidacy.from, event: candidacy.step })
-            });
+            self.add_attempt(attempt_of(sim, candidacy));
         }
+    }
+
+    /// Adds the campaigns that failed between the detection and the loss of a healthy leader. Each counts until the next.
+    fn add_past_campaigns(&mut self, sim: &dyn Simulation) {
+        let Some(noticed) = self.detection.map(|it| it.mark.max(self.since)) else { return };
+        let recent = sim.facts().candidacies().recent();
+        let past = &recent[recent.partition_point(|it| it.step < noticed.event)..];
+        let mut current = std::mem::take(&mut self.attempts);
+        for (index, candidacy) in past.iter().enumerate() {
+            let node = candidacy.node;
+            // A successful PreVote round is the start of the campaign that follows it.
+            let is_sequel = |it: &&mut Attempt| (it.node, it.term) == (node, candidacy.proposed_term());
+            if let Some(attempt) = current.iter_mut().find(is_sequel).filter(|_| sim.is_quorum(node, candidacy.votes)) {
+                attempt.began = attempt.began.min(start_of(candidacy));
+            }
+            let has_failed = candidacy.asks_for.is_some() && !sim.is_quorum(node, candidacy.votes);
+            let matters = sim.facts().takes_part(node) || self.detection.is_some_and(|it| it.process == node);
+            if has_failed && matters && current.iter().all(|it| it.candidacy != candidacy.step) {
+                let end = past.get(index + 1).map_or(self.began, start_of);
+                let (defeat, faults) = find_past_defeat(sim, candidacy);
+                self.add_attempt(Attempt { defeat: Some((end, defeat)), faults, ..attempt_of(sim, candidacy) });
+            }
+        }
+        current.into_iter().for_each(|attempt| self.add_attempt(attempt));
     }
 
     fn mark_split_vote(&mut self, sim: &dyn Simulation, term: Option<Term>) {
@@ -125,6 +147,19 @@ impl Failover {
         };
         let voters = candidacy.votes & electorate;
         members.is_majority(voters).then_some(Choice::Votes { voters, total: electorate.len(), head })
+    }
+}
+
+fn start_of(candidacy: &Candidacy) -> Mark {
+    Mark { at: candidacy.from, event: candidacy.step }
+}
+
+fn attempt_of(sim: &dyn Simulation, candidacy: &Candidacy) -> Attempt {
+    Attempt {
+        asks_for: candidacy.asks_for,
+        needed: sim.members_of(candidacy.node).quorum(),
+        is_ordered: matches!(candidacy.motive, Some(Motive::Ordered | Motive::Prompted(_))),
+        ..Attempt::new(candidacy.node, candidacy.proposed_term(), start_of(candidacy))
     }
 }
 

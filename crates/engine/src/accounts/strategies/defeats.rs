@@ -8,6 +8,7 @@ use crate::sim::journal::Loss;
 use crate::sim::{Node, NodeSet, ProcessId, Role, Simulation};
 
 const STALE_LOG: &str = "log_not_up_to_date";
+const VOTED_ALREADY: &str = "voted_already";
 
 /// For a `candidacy` that can no longer win.
 pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faults) {
@@ -23,9 +24,7 @@ pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faul
     if let Some(loss) = lost_messages(sim, candidacy) {
         return loss;
     }
-    let last_term = |node| sim.inspect_from(node, usize::MAX).log_end.map(|end| end.term);
-    let better_logs = refusers(candidacy, STALE_LOG);
-    let taken = refusers(candidacy, "voted_already");
+    let taken = refusers(candidacy, VOTED_ALREADY);
     // If voters have refused for other reasons too, the votes for rivals must have been decisive by themselves.
     let left = if taken == candidacy.refusers() { possible_votes(sim, candidacy) } else { connected - taken };
     let willing = connected - candidacy.refusers();
@@ -35,10 +34,7 @@ pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faul
     let is_ahead = |other: Node| other.id() != node && other.hears(node) && other.term() > term;
     let is_rival = |other: Node| other.id() != node && other.role() != Role::Follower && other.term() == term;
     let defeat = match candidacy.refusals.first() {
-        _ if !better_logs.is_empty() => Defeat::StaleLog {
-            voters: better_logs,
-            by_term: better_logs.nodes().all(|it| last_term(it) > last_term(node)),
-        },
+        _ if let Some(defeat) = stale_log(sim, candidacy) => defeat,
         _ if has_timed_out => Defeat::Unfinished,
         Some(_) if !sim.is_quorum(node, left) => Defeat::Outvoted,
         _ if sim.nodes().any(is_ahead) => Defeat::Preempted,
@@ -49,6 +45,22 @@ pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faul
     };
     let was_late = matches!(defeat, Defeat::Unfinished | Defeat::Preempted) && sim.is_quorum(node, willing);
     (defeat, if was_late { delays(sim, candidacy, willing & voters) } else { Faults::default() })
+}
+
+/// For a `candidacy` that failed while the old leader still worked. Only its messages are on record.
+pub fn find_past_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faults) {
+    let refusal = candidacy.refusals.first().map(|&(_, reason)| match reason.0 {
+        VOTED_ALREADY => Defeat::Outvoted,
+        id => Defeat::Refused(refusers(candidacy, id), reason),
+    });
+    let defeat = stale_log(sim, candidacy).or(refusal).unwrap_or(Defeat::Unfinished);
+    lost_messages(sim, candidacy).filter(|_| refusal.is_none()).unwrap_or((defeat, Faults::default()))
+}
+
+fn stale_log(sim: &dyn Simulation, candidacy: &Candidacy) -> Option<Defeat> {
+    let last_term = |node| sim.inspect_from(node, usize::MAX).log_end.map(|end| end.term);
+    let voters = Some(refusers(candidacy, STALE_LOG)).filter(|it| !it.is_empty())?;
+    Some(Defeat::StaleLog { voters, by_term: voters.nodes().all(|it| last_term(it) > last_term(candidacy.node)) })
 }
 
 /// What has held up the votes that the candidate needed from the `willing` voters. Its own counts once it is on disk.

@@ -11,7 +11,7 @@ pub(super) use campaigns::can_still_win;
 pub(super) use {quorum::Quorum, ranking::Ranking, service::Service};
 
 use super::algorithms::Rules;
-use super::blame::{self, Faults, repairs_since};
+use super::blame::{self, Faults, Skips, repairs_since};
 use super::failover::{Cause, Choice, Failover, Obstacle, Problem, Win};
 use super::{Findings, Moment};
 use crate::sim::facts::StepDownCause;
@@ -58,6 +58,7 @@ struct FailoverReader<S> {
     findings: Findings,
     phases: PhaseRecorder,
     order: Option<Cause>,
+    skips: Skips,
     /// Why a node that doesn't lead yet was chosen.
     chosen: Option<(ProcessId, Choice)>,
     tenure_count: usize,
@@ -70,6 +71,7 @@ pub fn reader<S: Strategy>(rules: Rules) -> Box<dyn Reader> {
         findings,
         phases: PhaseRecorder::default(),
         order: None,
+        skips: Skips::default(),
         chosen: None,
         tenure_count: 0,
     })
@@ -88,7 +90,9 @@ impl<S: Strategy> Reader for FailoverReader<S> {
         let detection = sim.journal().latest_detection().filter(is_news);
         let tenures = sim.facts().tenures();
         let winner = tenures[std::mem::replace(&mut self.tenure_count, tenures.len())..].last().map(|it| it.process);
-        let now = Moment { sim, step, rules: &rules, detection, winner, order: order.as_ref() };
+        let mut skips = std::mem::take(&mut self.skips);
+        skips.record(sim, step, winner);
+        let now = Moment { sim, step, rules: &rules, detection, winner, order: order.as_ref(), skips: &skips };
         self.chosen = (rules.chooses)(sim, step).or(self.chosen.take());
 
         let first = || Arc::new(Failover::new(sim, None, Problem::Startup.into(), None));
@@ -102,6 +106,7 @@ impl<S: Strategy> Reader for FailoverReader<S> {
             Arc::make_mut(&mut latest).damage.record(sim, step);
         }
         self.order = order.filter(|_| latest.ended != Some(Mark::now(sim)));
+        self.skips = skips;
         let is_open = latest.ended.is_none();
         self.findings.failovers.push(latest);
         is_open
@@ -152,7 +157,9 @@ impl<S: Strategy> FailoverReader<S> {
         let Some(node) = now.winner.or(survivor) else { return };
         failover.end_stall(sim);
         failover.close_attempts(sim, node);
-        let choice = if now.winner.is_none() && !failover.is_reunion() {
+        let has_led_throughout =
+            sim.facts().open_tenures().any(|it| it.process == node && it.from <= failover.began.at);
+        let choice = if now.winner.is_none() && has_led_throughout && !failover.is_reunion() {
             Some(Choice::Recovered(Faults::of(repairs_since(sim, failover.began.at, &|_, _| true).all().last())))
         } else if rules.counts_votes {
             failover.count_votes(sim, node)
@@ -160,7 +167,7 @@ impl<S: Strategy> FailoverReader<S> {
             let chosen = self.chosen.clone().filter(|it| it.0 == node).map(|(_, choice)| choice);
             chosen.or_else(|| (rules.choice)(sim, failover, node)).filter(|_| sim.disabled_rules() == 0)
         };
-        failover.win = Some(Win::new(sim, failover, node, choice.unwrap_or(Choice::Unstated)));
+        failover.win = Some(Win::new(now, failover, node, choice.unwrap_or(Choice::Unstated)));
     }
 }
 

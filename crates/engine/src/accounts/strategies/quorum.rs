@@ -2,8 +2,8 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::quorum::{deposed, deposes_alone, follows, reconfiguration};
-use crate::accounts::blame::{head_start, orders, revise, tenure_start};
+use crate::accounts::blame::quorum::{deposed, deposes_alone, follows, reconfiguration, removal};
+use crate::accounts::blame::{Faults, head_start, orders, revise, tenure_start};
 use crate::accounts::failover::{Failover, Obstacle, Problem, Win};
 use crate::sim::journal::Mark;
 use crate::sim::{Members, ProcessId, Role, Simulation};
@@ -14,6 +14,8 @@ pub struct Quorum {
     leader: Option<ProcessId>,
     /// The membership with which it was elected.
     members: Members,
+    /// The latest request to change the membership.
+    last_change: Faults,
     /// Whether followers don't report their leader, as custom code may choose. Its outages then never end.
     has_silent_followers: bool,
 }
@@ -35,6 +37,9 @@ impl Strategy for Quorum {
     fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover> {
         let sim = now.sim;
         let leader = self.leader?;
+        if let Some(change) = now.order.filter(|it| it.problem == Problem::Reconfigured) {
+            self.last_change = change.faults.clone();
+        }
         let is_lost = self.is_outage(sim) || self.has_silent_followers && !is_sound(sim, leader);
         if !is_lost && now.winner.is_none_or(|winner| winner == leader) {
             // Another leader can have a quorum after a forced change of the voters.
@@ -57,6 +62,7 @@ impl Strategy for Quorum {
             }
             deposed(now, leader, first)
         };
+        cause = removal(sim, leader, &cause, &self.last_change).unwrap_or(cause);
         cause.faults.merge(&reconfiguration(now, leader, self.members, detection));
         Some(Failover::new(sim, Some(leader), cause, detection))
     }

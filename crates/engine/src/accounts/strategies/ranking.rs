@@ -2,7 +2,7 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::{self, explain_suspicion, separating, tenure_start};
+use crate::accounts::blame::{self, Faults, explain_suspicion, separating, tenure_start};
 use crate::accounts::failover::{Attempt, Failover, Obstacle, OtherWinner, Problem, Silence, Win};
 use crate::sim::journal::{Detection, Means, Reaction};
 use crate::sim::{ProcessId, Role, Simulation};
@@ -23,7 +23,14 @@ impl Strategy for Ranking {
     fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover> {
         let sim = now.sim;
         if let Some(leader) = self.newly_troubled(now) {
-            return Some(Failover::new(sim, Some(leader), Self::failure(now, leader)?, None));
+            let mut cause = Self::failure(now, leader)?;
+            // An old cut matters again if this action has left a node behind it without a leader of its own.
+            if let (Problem::CutOff(nodes), Some(action)) = (cause.problem, sim.current_action())
+                && action.action.target.is_some_and(|it| it.is_node() && nodes.contains(it))
+            {
+                cause.faults.merge(&Faults::of([&action]));
+            }
+            return Some(Failover::new(sim, Some(leader), cause, None));
         }
         let mut leaders = self.leaders.iter().map(|it| it.0);
         let stepped_down = leaders.clone().find(|&it| !sim.node(it).is_leader());
@@ -33,7 +40,8 @@ impl Strategy for Ranking {
         if self.continues(now, last, leader, first) {
             return None;
         }
-        let (cause, detection) = blame::ranking::deposed(now, leader, first);
+        let leader = stepped_down.or_else(|| replaced_leader(now)).unwrap_or(leader);
+        let (cause, detection) = blame::ranking::deposed(now, leader);
         let mut failover = Failover::new(sim, Some(leader), cause, detection);
         // A rival can win before the old leader is affected. Its election is part of the failover.
         if let Some(detection) = failover.detection.filter(|_| now.winner.is_some()) {
@@ -56,6 +64,9 @@ impl Strategy for Ranking {
             failover.detection = None;
         }
         let detection = now.detection.and_then(|it| {
+            if now.step.skipped().is_some() {
+                return Some(Detection::already_electing(it.mark, it.process));
+            }
             // No node has noticed this failure yet, so an election message goes back to an earlier one.
             let Means::Message(sender) = it.means else { return Some(it) };
             let is_campaigning = sim.node(sender).is_up() && sim.node(sender).role() == Role::Candidate;
@@ -78,7 +89,7 @@ impl Strategy for Ranking {
 }
 
 impl Ranking {
-    /// The leader that an action has just stopped, cut off from a follower or connected to a rival.
+    /// The leader that an action has just stopped, cut off from a follower or connected to a rival. A stopped one comes first.
     fn newly_troubled(&mut self, now: Moment) -> Option<ProcessId> {
         let mut troubled = None;
         for (leader, known) in self.leaders.iter_mut().filter(|_| now.step.is_action() || now.step.is_random_pause()) {
@@ -86,7 +97,7 @@ impl Ranking {
             // A rival that has only just won has its own reason.
             if known.is_some_and(|it| Some(it) != before && (now.winner.is_none() || !matches!(it, Problem::Rival(_))))
             {
-                troubled = Some(*leader);
+                troubled = troubled.filter(|&it| !now.sim.node(it).is_up()).or(Some(*leader));
             }
         }
         troubled
@@ -125,13 +136,21 @@ impl Ranking {
             || now.is_aftermath(last) && (last.is_recovery() || is_late);
         if reopens {
             let last = Arc::make_mut(last);
-            blame::revise(now, last, leader, blame::ranking::deposed(now, leader, first).0);
+            let (cause, detection) = blame::ranking::deposed(now, leader);
+            blame::revise(now, last, leader, cause.clone());
             if let Some(began) = last.election_start().filter(|_| is_late && !last.is_recovery()) {
-                let faults = cause.map(|it| it.faults).unwrap_or_default();
-                last.add_attempt(Attempt { faults, ..Attempt::new(leader, None, began) });
+                last.add_attempt(Attempt { faults: cause.faults, ..Attempt::new(leader, None, began) });
             }
-            last.reopen(sim, first.and_then(|it| it.suspicion));
+            last.reopen(sim, detection);
         }
         reopens
     }
+}
+
+/// Of several running leaders, the step's winner replaces the one that it followed last.
+fn replaced_leader(now: Moment) -> Option<ProcessId> {
+    let winner = now.winner?;
+    let rivals = now.sim.facts().running_leaders() - winner.into();
+    let own = now.sim.journal().reactions().rev().filter(|it| it.node == winner);
+    own.filter_map(|it| it.leader).find(|&it| rivals.contains(it))
 }

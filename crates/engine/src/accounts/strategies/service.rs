@@ -3,7 +3,7 @@
 use super::Strategy;
 use crate::accounts::Moment;
 use crate::accounts::blame::service::{deposed, dismissed_after_repair, reaches_majority};
-use crate::accounts::blame::{breaks_since, head_start, revise};
+use crate::accounts::blame::{Wait, breaks_since, head_start, revise};
 use crate::accounts::failover::{Attempt, Defeat, Failover, Obstacle, Problem, Win};
 use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{CoordinationState, Note, ProcessId, Simulation, Term};
@@ -86,7 +86,7 @@ impl Strategy for Service {
             let has_moved =
                 if is_new { self.holder.map(|it| it.0) != failover.previous } else { before != self.holder };
             if has_moved && !matches!(now.step.notes[..], [Note::EpochRaised { .. }]) {
-                pass_turn(sim, failover, self.holder);
+                pass_turn(now, failover, self.holder);
             }
         }
         let is_undisputed = failover.detection.is_none() && self.holder.map(|(node, _)| node) == failover.previous;
@@ -147,7 +147,8 @@ impl Service {
 }
 
 /// Records that the service has moved on to `holder`, past any node whose turn it was.
-fn pass_turn(sim: &dyn Simulation, failover: &mut Failover, holder: Option<(ProcessId, Term)>) {
+fn pass_turn(now: Moment, failover: &mut Failover, holder: Option<(ProcessId, Term)>) {
+    let sim = now.sim;
     let mut passed = Mark::now(sim);
     if let Some(attempt) = failover.attempts.last_mut().filter(|attempt| attempt.defeat.is_none()) {
         let node = attempt.node;
@@ -161,6 +162,10 @@ fn pass_turn(sim: &dyn Simulation, failover: &mut Failover, holder: Option<(Proc
             return;
         }
         attempt.faults = breaks_since(sim, since, &|from, to| from == node && (to == node || !to.is_node()));
+        if let Some(server) = now.step.process.filter(|_| attempt.faults.is_empty()) {
+            attempt.faults =
+                (now.rules.explain_timeout)(Wait::new(sim, server, since), node).unwrap_or_default().faults;
+        }
         // A standby gives up on that node when it sends its own claim.
         let claim = sim.kernel().facts.step.delivery.filter(|it| Some(it.message.from) == holder.map(|it| it.0));
         passed = claim.map_or(passed, |it| Mark { at: it.sent_at, event: it.sent_event }).max(attempt.began);

@@ -21,6 +21,7 @@ pub(crate) struct Step {
     pub started: NodeSet,
     /// When the timer that fired had been set.
     pub timer_set: Mark,
+    pub was_timer_set_by_message: bool,
     /// The acknowledged writes that were lost, less those that came back.
     pub lost_writes: i64,
     /// The newest of the writes that were acknowledged.
@@ -104,6 +105,11 @@ impl Step {
 
     pub fn has_election_delivery(&self, sim: &dyn Simulation) -> bool {
         self.delivery.is_some_and(|flight| has_purpose(sim, flight.message.kind, Purpose::Election))
+    }
+
+    /// The silent neighbor that a ring node has just sent its messages around.
+    pub fn skipped(&self) -> Option<ProcessId> {
+        self.notes.iter().find_map(|&note| if let Note::Skipped { node } = note { Some(node) } else { None })
     }
 
     pub fn asks_for_votes(&self, sim: &dyn Simulation) -> bool {

@@ -55,15 +55,19 @@ pub struct Detection {
     pub means: Means,
     /// The step that set the timer, if one fired.
     pub timer_set: Option<Mark>,
+    /// When a message last reset that timer, unless something else has reset it since.
+    pub last_heard: Option<Micros>,
 }
 
 impl Detection {
     pub(super) fn new(sim: &dyn Simulation, step: &Step, process: ProcessId, means: Means) -> Detection {
-        Detection { mark: Mark::now(sim), process, means, timer_set: step.timer().map(|_| step.timer_set) }
+        let timer_set = step.timer().map(|_| step.timer_set);
+        let last_heard = timer_set.filter(|_| step.was_timer_set_by_message).map(|it| it.at);
+        Detection { mark: Mark::now(sim), process, means, timer_set, last_heard }
     }
 
     pub(crate) fn already_electing(mark: Mark, process: ProcessId) -> Detection {
-        Detection { mark, process, means: Means::AlreadyElecting, timer_set: None }
+        Detection { mark, process, means: Means::AlreadyElecting, timer_set: None, last_heard: None }
     }
 
     /// When the wait began that this timeout ended. A service that checks its sessions periodically can't tell.

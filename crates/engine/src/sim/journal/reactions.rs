@@ -1,4 +1,6 @@
 //! Records each change of role, and each time that a process gives up on its leader.
+//!
+//! The trigger `detected` reads these records too. Correct an explanation in `accounts`, because a change here can move it.
 
 use super::{Culprit, Detection, Journal, Mark, Means, append};
 use crate::sim::cluster::term_and_role::RoleState;
@@ -12,6 +14,10 @@ pub struct Reaction {
     pub node: ProcessId,
     /// The leader that it knew before the step, or else the last one elected.
     pub old_leader: Option<ProcessId>,
+    /// The leader that it knows after the step.
+    pub leader: Option<ProcessId>,
+    /// Whether it only sent an election around a silent neighbor.
+    pub is_resend: bool,
     /// Whether it now leads, follows a leader or is down.
     pub is_settled: bool,
     /// What made it leave its leader or campaign, if it did either.
@@ -88,7 +94,11 @@ impl Journal {
         let is_settled = has_leader || sim.node(node).is_down();
         let old_leader = before.leader.or(sim.facts().last_elected());
         let prompt = step.delivery.map(|it| (it.message.from, Mark { at: it.sent_at, event: it.sent_event }));
-        append(&mut self.reactions, Reaction { mark, node, old_leader, is_settled, suspicion, prompt, order });
+        let is_resend = step.skipped().is_some();
+        append(
+            &mut self.reactions,
+            Reaction { mark, node, old_leader, leader: after.leader, is_resend, is_settled, suspicion, prompt, order },
+        );
     }
 
     /// Records the end of a lease or a session.

@@ -120,6 +120,7 @@ impl<P: Protocol> World<P> {
         let state = self.kernel.timers.state(slot, timer);
         let cause = state.map(|state| state.set_by);
         self.kernel.facts.step.timer_set = state.map_or(Mark::default(), |it| Mark { at: it.set_at, event: it.set_by });
+        self.kernel.facts.step.was_timer_set_by_message = state.is_some_and(|it| it.is_set_by_message);
         self.kernel.begin_step(process, EventKind::TimerFired { timer }, cause);
         self.kernel.timers.mark_fired(slot, timer);
         self.dispatch(slot, |instance, fx| instance.on_timer(P::Timer::from_number(timer), fx));

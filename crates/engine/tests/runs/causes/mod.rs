@@ -1,5 +1,8 @@
 //! Which faults the account of a failover names.
 
+mod events;
 mod examples;
+mod later_failovers;
 mod random_faults;
 mod replay;
+mod trials;

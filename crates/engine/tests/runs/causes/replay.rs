@@ -1,26 +1,10 @@
 //! Tests the named faults by replay. A replay is judged by its tenures and outages, which share no code with accounts.
 
 use super::random_faults::{Script, random_script};
-use conclave_engine::playback::Recording;
-use conclave_engine::scenarios::{Entry, Scenario};
+use super::trials::{Trial, Verdict, assert_holds, scenario_of};
 use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_engine::sim::{Initiator, Micros, ProcessId, Simulation};
-use conclave_formats::document::{format_scenario_yaml, parse_scenario};
+use conclave_engine::sim::{Micros, ProcessId, Simulation};
 use conclave_test_support::sweep;
-
-const CLUSTERS: [&str; 11] = [
-    "raft",
-    "raft, settings: {preset: etcd}",
-    "raft, network: {transport: tcp}",
-    "paxos",
-    "zab",
-    "bully",
-    "ring",
-    "zookeeper",
-    "lease",
-    "lease, settings: {preset: patroni}",
-    "kafka",
-];
 
 /// When the settled leader was lost, and who led next from when.
 #[derive(Clone, Copy)]
@@ -29,33 +13,12 @@ struct Outcome {
     successor: Option<(ProcessId, Micros)>,
 }
 
-struct Trial {
-    settled: Box<dyn Simulation>,
-    timeout: Micros,
-    script: Script,
-}
-
 impl Trial {
-    fn new(scenario: &Scenario) -> Trial {
-        let mut settled = scenario.open_with_history(1).unwrap();
-        let timeout = settled.failover_rules().timeout;
-        settled.run_until(12 * timeout);
-        Trial { script: random_script(settled.as_ref(), scenario.seed), settled, timeout }
-    }
-
     /// Plays `script` until there is a successor, or for this many timeouts.
     fn play(&mut self, script: &Script, timeouts: u64) -> (Box<dyn Simulation>, Option<Outcome>) {
-        let mut sim = self.settled.checkpoint();
-        sim.enable_history(1);
-        let start = sim.now();
-        let tenures = sim.facts().tenures().len();
-        for (at, fault) in script {
-            sim.run_until(*at);
-            sim.inject(Initiator::Script, fault);
-        }
-        while sim.now() < start + timeouts * self.timeout && sim.facts().tenures().len() == tenures {
-            sim.run_until(sim.now() + self.timeout);
-        }
+        let sim = self.run(script, 1, timeouts);
+        let start = self.settled.now();
+        let tenures = self.settled.facts().tenures().len();
         let facts = sim.facts();
         let successor = facts.tenures().get(tenures).map(|tenure| (tenure.process, tenure.from));
         let outage = facts.outages().map(|outage| outage.period.from).find(|&from| from >= start);
@@ -84,7 +47,7 @@ impl Trial {
     }
 
     /// `None` if the leader survived.
-    fn check(&mut self) -> Option<Result<(), String>> {
+    fn check(&mut self) -> Option<Verdict> {
         let (sim, outcome) = self.play(&self.script.clone(), 20);
         let outcome = outcome?;
         let cause = &sim.accounts().failovers().iter().rfind(|it| it.began.at <= outcome.lost_at).unwrap().cause;
@@ -102,39 +65,9 @@ impl Trial {
     }
 }
 
-fn scenario_of(cluster: &str) -> Scenario {
-    parse_scenario(&format!("---\n{{algorithm: {cluster}}}")).unwrap().scenario
-}
-
-/// Set `FIRST_SEED` to try other seeds, and pass `--nocapture` to see each miss as a scenario file.
 #[test]
-#[allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads its first seed, and reports its rate")]
 fn the_named_faults_depose_the_leader_and_each_of_them_matters() {
-    let first_seed = std::env::var("FIRST_SEED").map_or(1, |seed| seed.parse().unwrap());
-    let mut total = 0;
-    let mut total_misses = 0;
-    for cluster in CLUSTERS {
-        let base = scenario_of(cluster);
-        let mut checked = 0;
-        let mut misses = 0;
-        for seed in (first_seed..).take(sweep::size(150, 2_000)) {
-            let mut scenario = Scenario { seed, nodes: 3 + (seed % 3) as u8, ..base.clone() };
-            let mut trial = Trial::new(&scenario);
-            let Some(result) = trial.check() else { continue };
-            checked += 1;
-            if let Err(miss) = result {
-                misses += 1;
-                scenario.script = trial.script.into_iter().map(|(at, fault)| Entry::at(at, fault)).collect();
-                println!("{miss}\n{}", format_scenario_yaml(&Recording::new(scenario)));
-            }
-        }
-        println!("{cluster}: {} of {checked} hold", checked - misses);
-        assert!(checked >= 30, "{cluster} rarely loses its leader");
-        total += checked;
-        total_misses += misses;
-    }
-    println!("In all: {} of {total} hold", total - total_misses);
-    assert!(100 * total_misses <= total, "{total_misses} of {total} accounts name the wrong faults");
+    assert_holds(99, sweep::size(150, 2_000), |trial| trial.check().into_iter().collect());
 }
 
 #[test]

@@ -156,7 +156,11 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
     let mut violations = simulation.facts().violations().iter().filter_map(|status| {
         let at = format_instant(status.verdict.violation()?.at);
         let excuse = match status.verdict {
-            Verdict::Suspended { reason, .. } => format!(" It wasn't guaranteed: {}.", words.suspension_reason(reason)),
+            Verdict::Suspended { at, reason, .. } => format!(
+                " The guarantee had lapsed at {} ms, when an assumption first failed: {}.",
+                format_instant(at),
+                words.suspension_reason(reason)
+            ),
             Verdict::Voided { process, .. } => format!(" It wasn't guaranteed: {process} lost its disk."),
             _ => String::new(),
         };

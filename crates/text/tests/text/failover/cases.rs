@@ -51,8 +51,14 @@ fn packet_loss_is_named_when_it_deposes_a_healthy_leader() {
         assert_well_formed(&player);
         for failover in &player.sim().accounts().failovers()[1..] {
             let problem = failover.cause.problem;
-            let is_loss =
-                matches!(problem, Problem::Unheard(_, Silence::Lost(_)) | Problem::Unanswered(Silence::Lost(_)));
+            let is_loss = matches!(
+                problem,
+                Problem::Unheard(_, Silence::Lost(_))
+                    | Problem::Unannounced(_, Silence::Lost(_))
+                    | Problem::Skipped(_, Silence::Lost(_))
+                    | Problem::RivalUnheard { silence: Silence::Lost(_), .. }
+                    | Problem::Unanswered(Silence::Lost(_))
+            );
             // A node can also time out just before a new leader's first heartbeat arrives.
             let is_race = matches!(problem, Problem::Unheard(_, Silence::Late))
                 && matches!(failover.detection.unwrap().means, Means::Leaderless(_));

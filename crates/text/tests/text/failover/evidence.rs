@@ -122,7 +122,7 @@ fn a_slow_link_that_makes_the_ring_skip_a_node_is_named_rather_than_a_node_outsi
     let script = "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3s, drop: {from: 5, every: true}";
     assert_tells(
         &play("ring", script, 7),
-        &["The scenario changed the link between N1 and N2", "latency). N2 answered too late"],
+        &["The scenario changed the link between N1 and N2", "latency). N4's election had left out N2"],
     );
 }
 

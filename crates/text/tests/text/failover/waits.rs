@@ -105,8 +105,8 @@ fn an_obstacle_counts_only_once_it_costs_time() {
 #[test]
 fn a_broken_ring_is_blocked_until_its_repair_and_then_waits_for_a_timer() {
     let player = play("ring, nodes: 4", "at: 5s, cut: {from: 2, to: 3}; at: 5s, crash: 4; at: 12s, heal: true", 20);
-    assert_eq!(phase_ids(&player), ["detection", "election", "blocked", "retry", "election"]);
-    assert_tells(&player, &["Blocked for 5,059 ms"]);
+    assert_eq!(phase_ids(&player), ["election", "blocked", "retry", "election"]);
+    assert_tells(&player, &["N3 had already timed out at 6,802 ms", "Blocked for 5,059 ms"]);
 }
 
 #[test]

@@ -1,0 +1,34 @@
+//! Why an election by ID went ahead without a node that was running and connected.
+
+use super::{Blame, Wait};
+use crate::accounts::failover::higher_ids;
+use crate::sim::facts::Step;
+use crate::sim::{NodeSet, ProcessId, Simulation};
+
+/// For each node, what kept its answer away when another node last gave up waiting for it.
+#[derive(Clone, Debug, Default)]
+pub struct Skips(Vec<(ProcessId, Blame)>);
+
+impl Skips {
+    /// A ring node skips its neighbor. A Bully node that wins skips every higher ID.
+    pub fn record(&mut self, sim: &dyn Simulation, step: &Step, winner: Option<ProcessId>) {
+        let Some(waiter) = step.process.filter(|_| step.is_timer(sim, "answer")) else { return };
+        let skipped = match step.skipped() {
+            Some(neighbor) => neighbor.into(),
+            None if winner.is_some() => higher_ids(sim, waiter),
+            None => NodeSet::default(),
+        };
+        for node in skipped.nodes() {
+            self.0.retain(|it| it.0 != node);
+            if sim.node(waiter).connected_nodes().contains(node)
+                && let Some(blame) = Wait::new(sim, waiter, step.timer_set.at).for_replies(node)
+            {
+                self.0.push((node, blame));
+            }
+        }
+    }
+
+    pub fn of(&self, node: ProcessId) -> Option<&Blame> {
+        self.0.iter().find(|it| it.0 == node).map(|(_, blame)| blame)
+    }
+}

@@ -1,0 +1,102 @@
+//! Failovers that follow from an earlier one, or that happen beside another leader.
+
+use super::helpers::{assert_tells, full_text, latest, play, step_until, words};
+use conclave_test_support::cluster::n;
+use conclave_text::failover::tell;
+
+#[test]
+fn a_node_that_the_ring_left_out_is_explained_in_both_failovers() {
+    let script = "at: 4s, pause: leader; at: 4100ms, drop: {kind: election}";
+    assert_tells(&play("ring", script, 6), &["N3 won", "dropped the next Election message", "without N4"]);
+    let player = play("ring", script, 7);
+    assert_tells(&player, &["dropped the next Election message", "left out N4", "N4 noticed 645 ms after"]);
+
+    let harmless = "at: 2s, link: {from: 2, to: 3, latency: 100ms}; at: 3s, drift: 1, rate: +20%";
+    let player = play("ring", &format!("{harmless}; {script}"), 7);
+    assert_tells(&player, &["dropped the next Election message", "N3's election had left out N4"]);
+    assert!(!full_text(&latest(&player)).contains("clock"));
+}
+
+#[test]
+fn a_candidate_that_ignores_heartbeats_is_said_to_lack_the_result() {
+    let player = play("ring", "at: 3s, link: {from: 5, to: 1, loss: 100%}", 8);
+    assert_tells(&player, &["link between N5 and N1", "election had left out N1"]);
+    let player = play("ring", "at: 3s, cut: {from: 5, to: 1}", 8);
+    assert_tells(&player, &["N1 didn't get the last election's result in time, because a link was cut"]);
+}
+
+#[test]
+fn campaigns_against_a_working_leader_are_failed_attempts() {
+    let player = play("paxos, seed: 380", "at: 6843806us, link: {from: 4, to: 3, latency: 1500ms}", 11);
+    assert_tells(&player, &["N4 noticed", "Six attempts failed", "refused N4", "first in the deciding round"]);
+    assert!(latest(&player).describe_phases().starts_with("Waiting for a timeout: 582 ms. Failed attempt: 2,436 ms"));
+}
+
+#[test]
+fn a_pre_vote_against_a_working_leader_is_part_of_the_election() {
+    let script = "at: 3s, crash: 5; at: 7100ms, drop: {from: leader, every: true}";
+    let player = play("raft, settings: {preset: etcd}, seed: 3", script, 9);
+    assert_eq!(
+        latest(&player).describe_phases(),
+        "Waiting for a timeout: 970 ms. Election: 64 ms. First heartbeat: 17 ms."
+    );
+}
+
+#[test]
+fn a_node_that_already_led_neither_takes_over_nor_recovers() {
+    let player = play("bully", "at: 2s, link: {from: 5, to: 4, loss: 90%}; at: 5s, crash: 5", 6);
+    assert_eq!(latest(&player).outcome.unwrap(), "N4 leads again after 394 ms");
+    for cluster in ["bully", "ring"] {
+        let player = play(cluster, "at: 3s, isolate: 5; at: 8s, crash: 5", 9);
+        assert_eq!(latest(&player).outcome.unwrap(), "N4 kept the leadership");
+        assert_tells(&player, &["crashed leader N5", "It was already leading"]);
+    }
+}
+
+#[test]
+fn an_isolated_leader_takes_no_blame_for_a_failover_on_the_other_side() {
+    let player = play("bully", "at: 2s, isolate: 1; at: 4s, cut: {from: 5, to: 4}", 5);
+    assert_tells(&player, &["cut the link between N5 and N4", "N4 didn't hear from N5"]);
+    let player = play(
+        "ring, seed: 353",
+        "at: 14807147us, isolate: 3; at: 15685263us, link: {from: 1, to: 5, latency: 840ms}; at: 19020970us, crash: 5",
+        22,
+    );
+    assert_tells(&player, &["crashed leader N5"]);
+}
+
+#[test]
+fn two_leaders_meet_because_of_the_fault_that_made_the_second() {
+    let mut player = play("bully", "at: 2s, drift: 4, rate: +500%", 2);
+    step_until(&mut player, |sim| sim.accounts().latest_failover().unwrap().is_reunion());
+    assert_tells(&player, &["clock on N4", "N4 and N5 both led"]);
+}
+
+#[test]
+fn a_late_challenge_is_blamed_on_the_link_that_held_it_up() {
+    let player = play("bully", "at: 2s, link: {from: 1, to: 2, latency: 2s}; at: 3s, crash: 5", 6);
+    assert_tells(&player, &["link between N1 and N2", "N2 acted on an old message"]);
+}
+
+#[test]
+fn a_revoked_appointment_is_no_takeover() {
+    let script = "at: 19029874us, link: {from: 2, to: S1, latency: 2250ms}; at: 19144350us, isolate: 1";
+    let mut player = play("kafka, nodes: 3, seed: 390", script, 20);
+    step_until(&mut player, |sim| sim.node(n(2)).is_leader());
+    assert_eq!(latest(&player).outcome.unwrap(), "N2 claimed the leadership too late");
+    assert_tells(&player, &["link between N2 and S1", "old message", "already revoked"]);
+}
+
+#[test]
+fn a_server_that_missed_its_removal_is_blamed_on_that_removal() {
+    let player = play("raft, first_leader: 1", "at: 2s, isolate: 4; at: 2010ms, remove: 4; at: 3s, heal: true", 6);
+    let sim = player.sim();
+    let text = full_text(&tell(&words(&player), sim, &sim.accounts().failovers()[3]));
+    assert!(text.starts_with("The scenario removed N4 from the cluster. N4 never learned"), "{text}");
+}
+
+#[test]
+fn a_timer_that_a_setting_restarted_is_no_heartbeat() {
+    let player = play("bully", "at: 2s, crash: 5; at: 2100ms, tune: {silence: 400ms}", 3);
+    assert_tells(&player, &["noticed after 500 ms. Its timer ran out"]);
+}
