@@ -7,11 +7,21 @@ use crate::sim::{NodeSet, ProcessId, Simulation};
 
 /// For each node, what kept its answer away when another node last gave up waiting for it.
 #[derive(Clone, Debug, Default)]
-pub struct Skips(Vec<(ProcessId, Blame)>);
+pub struct Skips(Vec<Skip>);
+
+#[derive(Clone, Debug)]
+struct Skip {
+    node: ProcessId,
+    waiter: ProcessId,
+    blame: Blame,
+}
 
 impl Skips {
     /// A ring node skips its neighbor. A Bully node that wins skips every higher ID.
     pub fn record(&mut self, sim: &dyn Simulation, step: &Step, winner: Option<ProcessId>) {
+        if step.is_action() {
+            self.0.retain(|it| sim.node(it.waiter).connected_nodes().contains(it.node));
+        }
         let Some(waiter) = step.process.filter(|_| step.is_timer(sim, "answer")) else { return };
         let skipped = match step.skipped() {
             Some(neighbor) => neighbor.into(),
@@ -19,16 +29,16 @@ impl Skips {
             None => NodeSet::default(),
         };
         for node in skipped.nodes() {
-            self.0.retain(|it| it.0 != node);
+            self.0.retain(|it| it.node != node);
             if sim.node(waiter).connected_nodes().contains(node)
                 && let Some(blame) = Wait::new(sim, waiter, step.timer_set.at).for_replies(node)
             {
-                self.0.push((node, blame));
+                self.0.push(Skip { node, waiter, blame });
             }
         }
     }
 
     pub fn of(&self, node: ProcessId) -> Option<&Blame> {
-        self.0.iter().find(|it| it.0 == node).map(|(_, blame)| blame)
+        self.0.iter().find(|it| it.node == node).map(|it| &it.blame)
     }
 }

@@ -13,6 +13,8 @@ pub struct Win {
     pub choice: Choice,
     /// Whether it already led when the failover began.
     pub was_leading: bool,
+    /// Whether the failover ended because every node followed it, without a win in that step.
+    pub(crate) is_survivor: bool,
     /// The nodes that might have won instead. The old leader and its side count only where IDs decide.
     pub absent: Vec<(ProcessId, Absence)>,
     /// The faults that left each of its voters without a quorum of its own, that brought it back, or that silenced a higher ID.
@@ -101,10 +103,20 @@ impl Win {
             }
             _ => Faults::default(),
         };
+        let is_survivor = now.winner.is_none() && !failover.is_reunion();
         let began = failover.began.at;
         let earlier = sim.facts().tenures().iter().rfind(|it| it.process == node && it.from < began);
         let was_leading = earlier.is_some_and(|it| it.until.is_none_or(|until| until >= began));
-        Win { mark: Mark::now(sim), node, term: sim.node(node).term(), choice, was_leading, absent, faults }
+        Win {
+            mark: Mark::now(sim),
+            node,
+            term: sim.node(node).term(),
+            choice,
+            was_leading,
+            is_survivor,
+            absent,
+            faults,
+        }
     }
 }
 

@@ -192,6 +192,11 @@ impl Failover {
         self.win.as_ref().is_some_and(|win| matches!(win.choice, Choice::Recovered(_)))
     }
 
+    /// Whether it ended without a win, so that a late timeout can still reopen it.
+    pub(super) fn has_survivor(&self) -> bool {
+        self.win.as_ref().is_some_and(|win| win.is_survivor)
+    }
+
     /// Whether it decides between two leaders that have met again.
     pub fn is_reunion(&self) -> bool {
         matches!(self.cause.problem, Problem::Rival(_))

@@ -55,7 +55,7 @@ impl Strategy for Quorum {
             let first = suspecting
                 .filter(|&node| sim.node(node).is_up() && !follows(sim, node, leader))
                 .find_map(|node| sim.journal().first_suspicion_behind(node, tenure_start(sim, leader)));
-            if now.is_aftermath(last) && (last.is_recovery() || self.is_outage(sim) && now.is_same_race(last, first)) {
+            if now.is_aftermath(last) && (last.has_survivor() || self.is_outage(sim) && now.is_same_race(last, first)) {
                 revise(now, Arc::make_mut(last), leader, deposed(now, leader, first).0);
                 Arc::make_mut(last).reopen(sim, first.and_then(|it| it.suspicion));
                 return None;

@@ -40,7 +40,7 @@ impl Strategy for Ranking {
         if self.continues(now, last, leader, first) {
             return None;
         }
-        let leader = stepped_down.or_else(|| replaced_leader(now)).unwrap_or(leader);
+        let leader = stepped_down.or_else(|| replaced_leader(now, leader)).unwrap_or(leader);
         let (cause, detection) = blame::ranking::deposed(now, leader);
         let mut failover = Failover::new(sim, Some(leader), cause, detection);
         // A rival can win before the old leader is affected. Its election is part of the failover.
@@ -119,7 +119,7 @@ impl Ranking {
         let other_winner = now
             .winner
             .filter(|&it| it != leader && (now.is_same_race(last, first) || sim.network().is_blocked(leader, it)));
-        if let Some(node) = other_winner.filter(|_| now.is_aftermath(last) && !last.is_recovery()) {
+        if let Some(node) = other_winner.filter(|_| now.is_aftermath(last) && !last.has_survivor()) {
             let faults = separating(sim, node.into(), leader.into());
             Arc::make_mut(last).other_winners.push(OtherWinner { node, faults });
             self.leaders.insert(0, (node, Self::problem(sim, node)));
@@ -133,12 +133,12 @@ impl Ranking {
         let is_late =
             late.is_some() && !matches!(cause.as_ref().map(|it| it.problem), Some(Problem::Unheard(_, Silence::Cut)));
         let reopens = is_straggler && matches!(last.cause.problem, Problem::Rival(_) | Problem::FormerRival(_))
-            || now.is_aftermath(last) && (last.is_recovery() || is_late);
+            || now.is_aftermath(last) && (last.has_survivor() || is_late);
         if reopens {
             let last = Arc::make_mut(last);
             let (cause, detection) = blame::ranking::deposed(now, leader);
             blame::revise(now, last, leader, cause.clone());
-            if let Some(began) = last.election_start().filter(|_| is_late && !last.is_recovery()) {
+            if let Some(began) = last.election_start().filter(|_| is_late && !last.has_survivor()) {
                 last.add_attempt(Attempt { faults: cause.faults, ..Attempt::new(leader, None, began) });
             }
             last.reopen(sim, detection);
@@ -147,10 +147,13 @@ impl Ranking {
     }
 }
 
-/// Of several running leaders, the step's winner replaces the one that it followed last.
-fn replaced_leader(now: Moment) -> Option<ProcessId> {
+/// Of several running leaders, the step's winner replaces the one that it followed last, unless it reaches only the `latest`.
+fn replaced_leader(now: Moment, latest: ProcessId) -> Option<ProcessId> {
     let winner = now.winner?;
     let rivals = now.sim.facts().running_leaders() - winner.into();
+    let reached = now.sim.node(winner).connected_nodes();
     let own = now.sim.journal().reactions().rev().filter(|it| it.node == winner);
-    own.filter_map(|it| it.leader).find(|&it| rivals.contains(it))
+    own.filter_map(|it| it.leader)
+        .find(|&it| rivals.contains(it))
+        .filter(|&it| reached.contains(it) || !reached.contains(latest))
 }

@@ -46,7 +46,7 @@ impl Strategy for Service {
         if sim.node(leader).is_leader() && !is_dismissed && now.winner.is_none_or(|winner| winner == leader) {
             return None;
         }
-        if last.is_recovery() && now.is_aftermath(last) {
+        if last.has_survivor() && now.is_aftermath(last) {
             revise(now, Arc::make_mut(last), leader, deposed(now, leader, now.detection));
             if is_dismissed {
                 dismissed_after_repair(Arc::make_mut(last));
