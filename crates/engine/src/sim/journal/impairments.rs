@@ -87,7 +87,9 @@ impl Kernel {
         let began = self.mark();
         let list = self.facts.journal.impairments.entry(link).or_default();
         let continues = |it: &&mut Impairment| {
-            it.effect == effect && it.fault == fault && (fault.is_some() || it.until >= began.at)
+            // The scenario's own packet loss is one lasting impairment, but each of its random pauses is a new one.
+            let is_lasting = fault.is_some() || effect == Effect::Resent && it.delay == delay;
+            it.effect == effect && it.fault == fault && (is_lasting || it.until >= began.at)
         };
         if let Some(known) = list.iter_mut().rfind(continues) {
             known.until = known.until.max(until);

@@ -85,9 +85,11 @@ impl Kernel {
     /// Whether a message that has just left says anything new about its link's delay. This keeps `journal_transit` rare.
     #[inline]
     pub(in crate::sim) fn is_newly_late(&self, from: ProcessId, to: ProcessId, arrives_at: Micros) -> bool {
-        let transit = arrives_at - self.now;
-        let is_slowest = transit > self.usual_latency && transit > self.network.link(from, to).journaled_transit;
-        (is_slowest || !self.delay_filters.is_empty()) && self.history.is_enabled()
+        if !self.history.is_enabled() || self.facts.journal.configured_by.is_empty() && self.delay_filters.is_empty() {
+            return false;
+        }
+        let known = self.usual_latency.max(self.network.link(from, to).journaled_transit);
+        arrives_at - self.now > known || !self.delay_filters.is_empty()
     }
 
     /// Records what delays the message at `index` in `flights`, which has just left.
