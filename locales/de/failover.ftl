@@ -195,6 +195,11 @@ failover-countdown =
         [true] kam { $time } vor
        *[false] erreichte { $node } erst { $time } nach
     } { $origin }.
+failover-countdown-skewed =
+    der Countdown endete { $is_fast ->
+        [true] zu früh
+       *[false] zu spät
+    }
 failover-countdown-restarted = die Frist begann nach { $time } neu
 failover-means-vacant =
     { $service ->
@@ -281,7 +286,7 @@ failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
 failover-defeat-unseated =
     { $has_terms ->
         [true] { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
-       *[false] ein Knoten verpasste den Sieg von { $node } und begann eine neue Wahl
+       *[false] { $node } gewann, aber ein Knoten, der davon nichts wusste, setzte ihn ab
     }
 failover-defeat-no-quorum =
     { $nodes } { $count ->
@@ -452,6 +457,7 @@ failover-passed-over =
     }
 failover-absent-divided = kein anderer Knoten hätte gewinnen können
 failover-absent-skipped = die Wahl lief ohne { $nodes } weiter
+failover-waited-for-disk = die Übernahme musste auf die Festplatte warten
 failover-winner-returned = { $node } konnte wieder teilnehmen
 failover-absent =
     { $choice ->
@@ -559,6 +565,7 @@ failover-phase =
         [poll] Bis zur nächsten Abfrage
         [blocked] Blockiert
         [failed_attempt] Fehlversuch
+        [retries] Fehlversuche und Wartezeit
         [retry] Erneutes Warten
         [notification] Watch-Nachricht
         [unanswered] Warten auf { $nodes }

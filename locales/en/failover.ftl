@@ -195,6 +195,11 @@ failover-countdown =
         [true] was seen { $time } before
        *[false] reached { $node } { $time } after
     } { $origin }.
+failover-countdown-skewed =
+    the countdown ended { $is_fast ->
+        [true] early
+       *[false] late
+    }
 failover-countdown-restarted = the countdown started over { $time } into the failover
 failover-means-vacant =
     { $service ->
@@ -281,7 +286,7 @@ failover-defeat-unfinished = { $node } gave up waiting for a result
 failover-defeat-unseated =
     { $has_terms ->
         [true] { $node } won, but a rival's higher { $term_word } unseated it
-       *[false] a node that hadn't heard of { $node }'s win started another election
+       *[false] { $node } won, but a node that hadn't heard of that unseated it
     }
 failover-defeat-no-quorum =
     { $nodes } could { $count ->
@@ -452,6 +457,7 @@ failover-passed-over =
     }
 failover-absent-divided = no other node could have won
 failover-absent-skipped = the election went ahead without { $nodes }
+failover-waited-for-disk = the takeover had to wait for disk writes
 failover-winner-returned = { $node } could take part again
 failover-absent =
     { $choice ->
@@ -559,6 +565,7 @@ failover-phase =
         [poll] Until its next check
         [blocked] Blocked
         [failed_attempt] Failed attempt
+        [retries] Failed attempts and waits
         [retry] Waiting to retry
         [notification] Watch notification
         [unanswered] Waiting for { $nodes }

@@ -66,7 +66,11 @@ pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros,
 fn label_rem(phase: &Phase) -> f64 {
     match phase.kind {
         PhaseKind::Election | PhaseKind::Blocked | PhaseKind::Backoff => 4.0,
-        PhaseKind::FailedAttempt | PhaseKind::Retry | PhaseKind::Synchronization | PhaseKind::Announcement => 5.5,
+        PhaseKind::FailedAttempt
+        | PhaseKind::Retries
+        | PhaseKind::Retry
+        | PhaseKind::Synchronization
+        | PhaseKind::Announcement => 5.5,
         PhaseKind::Unanswered(nodes) if nodes.len() > 1 => 9.5,
         _ => 7.5,
     }
@@ -131,7 +135,7 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
         | PhaseKind::Synchronization => {
             (Color::for_term(winner.and_then(|span| span.term.or(span.tenure)).map(|term| term.number)), 30)
         }
-        PhaseKind::FailedAttempt | PhaseKind::Blocked | PhaseKind::Backoff => (Color::Muted, 40),
+        PhaseKind::FailedAttempt | PhaseKind::Retries | PhaseKind::Blocked | PhaseKind::Backoff => (Color::Muted, 40),
         PhaseKind::StillLeading
         | PhaseKind::Detection
         | PhaseKind::Poll

@@ -133,9 +133,17 @@ impl Teller<'_> {
             let end = overlaps.iter().rfind(|it| it.from <= from).and_then(|it| it.until).filter(|&end| end >= from);
             Some((from, cost.lingering?.until?.min(end.unwrap_or(Micros::MAX))))
         };
-        let overlap = cost.ended_overlap.map(|it| (it.from, it.until.unwrap_or(self.sim.now())));
-        let (from, until) = overlap.or_else(lingered)?;
-        Some(t!("failover-cost-overlap", time = format_duration(printed_span(from, until))))
+        let end = self.failover.period().until.unwrap_or(self.sim.now());
+        let time = match cost.ended_overlap {
+            // A reunion can take several rounds.
+            Some(first) => {
+                let rounds =
+                    self.sim.facts().overlaps().all().iter().filter(|it| (first.from..=end).contains(&it.from));
+                rounds.map(|it| printed_span(it.from, it.until.unwrap_or(self.sim.now()))).sum()
+            }
+            None => lingered().map(|(from, until)| printed_span(from, until))?,
+        };
+        Some(t!("failover-cost-overlap", time = format_duration(time)))
     }
 
     fn describe_old_leader(&self, cost: &Cost) -> Option<String> {

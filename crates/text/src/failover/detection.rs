@@ -6,6 +6,7 @@ use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
 use conclave_engine::accounts::failover::{Detection, Failover, Means};
+use conclave_engine::sim::Fault;
 
 impl Teller<'_> {
     pub(super) fn detection(&self) -> Option<Row> {
@@ -40,7 +41,11 @@ impl Teller<'_> {
             RowKind::Detection,
             Some(detection.mark),
             sentence_case(&title),
-            vec![self.describe_countdown(detection).unwrap_or_default(), self.describe_means(detection)],
+            vec![
+                self.describe_countdown(detection).unwrap_or_default(),
+                self.describe_means(detection),
+                self.describe_skew(detection).unwrap_or_default(),
+            ],
         ))
     }
 
@@ -61,6 +66,14 @@ impl Teller<'_> {
         let origin = self.origin().unwrap_or_else(|| t!("failover-origin-fault").into());
         (self.failover.counts_from_fault() && detection.mark.at > since.at)
             .then(|| t!("failover-countdown", service = self.service, is_earlier, origin, node, time))
+    }
+
+    fn describe_skew(&self, detection: Detection) -> Option<String> {
+        detection.means.timeout()?;
+        let drifts = &self.failover.countdown.skewed_by;
+        let is_fast = matches!(drifts.all().last()?.action.fault, Fault::Drift(_, 1..));
+        let faults = self.name_later_faults(drifts)?;
+        Some(t!("failover-result-of", faults, clause = t!("failover-countdown-skewed", is_fast)))
     }
 
     fn describe_means(&self, detection: Detection) -> String {

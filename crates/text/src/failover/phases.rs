@@ -45,6 +45,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
         }
         PhaseKind::Service if failover.waits.iter().any(|it| it.kind == kind) => "demotion",
         PhaseKind::Election if sim.has_service() => "takeover",
+        PhaseKind::Retries => "retries",
         _ => kind.id(),
     };
     let nodes = if let PhaseKind::Unanswered(nodes) = kind { format_node_set(nodes) } else { String::new() };

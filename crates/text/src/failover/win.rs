@@ -3,7 +3,7 @@
 use super::{Row, RowKind, Teller};
 use crate::formatting::{format_bytes, format_list, format_node_set, format_zxid};
 use crate::t;
-use conclave_engine::accounts::failover::{Absence, Choice, Head, Means, PhaseKind, Win};
+use conclave_engine::accounts::failover::{Absence, Choice, Faults, Head, Means, PhaseKind, Win};
 use conclave_engine::sim::NodeSet;
 
 impl Teller<'_> {
@@ -16,7 +16,15 @@ impl Teller<'_> {
             (_, Some(term)) => t!("failover-won-term", node, term = self.words.term(term), service = self.service),
             (_, None) => t!("failover-won", node),
         };
-        Some(Row::new(RowKind::Win, Some(win.mark), title, vec![self.describe_choice(win), self.describe_others(win)]))
+        let disks = self.name_later_faults(&self.untold(&win.slowed_by));
+        let wait = disks.map(|faults| t!("failover-result-of", faults, clause = t!("failover-waited-for-disk")));
+        let sentences = vec![self.describe_choice(win), wait.unwrap_or_default(), self.describe_others(win)];
+        Some(Row::new(RowKind::Win, Some(win.mark), title, sentences))
+    }
+
+    /// The `faults` that no failed attempt has named.
+    fn untold(&self, faults: &Faults) -> Faults {
+        self.failover.defeats().fold(faults.clone(), |faults, (attempt, ..)| faults.without(&attempt.faults))
     }
 
     /// The comparison that decided.
@@ -91,10 +99,8 @@ impl Teller<'_> {
         {
             return t!("failover-passed-over", node, reason);
         }
-        let faults =
-            self.failover.defeats().fold(win.faults.clone(), |faults, (attempt, ..)| faults.without(&attempt.faults));
         let absent = |absence| -> NodeSet { win.absent.iter().filter(|it| it.1 == absence).map(|it| it.0).collect() };
-        if let Some(faults) = self.name_later_faults(&faults) {
+        if let Some(faults) = self.name_later_faults(&self.untold(&win.faults)) {
             let skipped = absent(Absence::Skipped);
             let clause = if !skipped.is_empty() {
                 t!("failover-absent-skipped", nodes = format_node_set(skipped))

@@ -4,7 +4,7 @@ use super::{Explained, Rules, Waited};
 use crate::accounts::failover::{Choice, Failover, Obstacle, PhaseKind};
 use crate::accounts::strategies::{Quorum, reader};
 use crate::sim::facts::Step;
-use crate::sim::journal::Reader;
+use crate::sim::journal::{Mark, Reader};
 use crate::sim::{Node, NodeSet, Note, ProcessId, Simulation};
 
 impl Explained for crate::protocols::zab::Zab {
@@ -21,10 +21,21 @@ impl Explained for crate::protocols::zab::Zab {
 
 fn restarts(sim: &dyn Simulation, step: &Step) -> bool {
     step.notes.iter().any(|&note| match note {
-        Note::LeaderLost { leader } => sim.facts().last_elected() != Some(leader),
-        Note::LeadershipAbandoned { .. } => sim.facts().last_elected() != step.process,
+        Note::LeaderLost { leader } => {
+            sim.facts().last_elected() != Some(leader) || has_voted_since_last_tenure(sim, step)
+        }
+        Note::LeadershipAbandoned { .. } => {
+            sim.facts().step_downs().last().is_none_or(|it| it.step != Mark::now(sim).event)
+        }
         _ => false,
     })
+}
+
+/// A server that gives up on the old leader after such a vote has chosen it again in vain.
+fn has_voted_since_last_tenure(sim: &dyn Simulation, step: &Step) -> bool {
+    let Some(end) = sim.facts().tenures().last().and_then(|it| it.until) else { return false };
+    let mut since = sim.journal().reactions().rev().take_while(|it| it.mark.at >= end);
+    since.any(|it| Some(it.node) == step.process && it.leader.is_some())
 }
 
 fn settled_vote(step: &Step) -> Option<ProcessId> {

@@ -18,6 +18,7 @@
 mod breaks;
 mod faults;
 pub(super) mod orders;
+pub(super) mod pace;
 pub(super) mod quorum;
 pub(super) mod ranking;
 pub(super) mod service;

@@ -103,7 +103,9 @@ fn explain_election(now: Moment, leader: ProcessId, trail: &[&Reaction]) -> Opti
     let earlier = sim.journal().reactions().rev().filter(|it| it.node == first.node && it.mark < first.mark);
     let was_electing = earlier.take_while(|it| !it.is_settled).any(|it| it.suspicion.is_some());
     let own = match explain_suspicion(now, leader, first) {
-        Some(Cause { problem: Problem::Unheard(node, silence), faults }) if was_electing => {
+        Some(Cause { problem: Problem::Unheard(node, silence), faults })
+            if was_electing || first.old_leader != Some(leader) =>
+        {
             Some(Cause { problem: Problem::Unannounced(node, silence), faults })
         }
         Some(cause) if !matches!(cause.problem, Problem::Unheard(..)) && !cause.faults.is_empty() => {

@@ -3,7 +3,7 @@
 use super::{Blame, Wait};
 use crate::accounts::failover::higher_ids;
 use crate::sim::facts::Step;
-use crate::sim::{NodeSet, ProcessId, Simulation};
+use crate::sim::{Micros, ProcessId, Simulation};
 
 /// For each node, what kept its answer away when another node last gave up waiting for it.
 #[derive(Clone, Debug, Default)]
@@ -13,6 +13,7 @@ pub struct Skips(Vec<Skip>);
 struct Skip {
     node: ProcessId,
     waiter: ProcessId,
+    at: Micros,
     blame: Blame,
 }
 
@@ -22,18 +23,23 @@ impl Skips {
         if step.is_action() {
             self.0.retain(|it| sim.node(it.waiter).connected_nodes().contains(it.node));
         }
-        let Some(waiter) = step.process.filter(|_| step.is_timer(sim, "answer")) else { return };
+        let Some(waiter) = step.process else { return };
         let skipped = match step.skipped() {
             Some(neighbor) => neighbor.into(),
-            None if winner.is_some() => higher_ids(sim, waiter),
-            None => NodeSet::default(),
+            None if winner.is_some() && step.is_timer(sim, "answer") => higher_ids(sim, waiter),
+            None => return,
         };
+        // Under packet loss, heartbeats skip nodes all the time, and for the same reason until the next action.
+        let is_routine = winner.is_none() && !step.has_election_traffic(sim.message_kinds());
         for node in skipped.nodes() {
+            if is_routine && self.0.iter().any(|it| it.node == node && it.at > sim.facts().last_fault_at()) {
+                continue;
+            }
             self.0.retain(|it| it.node != node);
             if sim.node(waiter).connected_nodes().contains(node)
                 && let Some(blame) = Wait::new(sim, waiter, step.timer_set.at).for_replies(node)
             {
-                self.0.push(Skip { node, waiter, blame });
+                self.0.push(Skip { node, waiter, at: sim.now(), blame });
             }
         }
     }

@@ -48,7 +48,7 @@ pub enum Problem {
     Outdated(ProcessId),
     /// The leader was running, but this process didn't hear from it in time.
     Unheard(ProcessId, Silence),
-    /// This node was still in the leader's election, and didn't get its result in time.
+    /// This node timed out before the result of the leader's election reached it.
     Unannounced(ProcessId, Silence),
     /// This node gets no heartbeats, because it was removed from the cluster without learning of that.
     Removed(ProcessId),

@@ -1,8 +1,8 @@
 //! Who won a failover, and which comparison decided it.
 
-use super::{Failover, Faults, Mark};
+use super::{Failover, Faults, Mark, Problem};
 use crate::accounts::Moment;
-use crate::accounts::blame::{repairs_since, separating};
+use crate::accounts::blame::{pace, repairs_since, separating};
 use crate::sim::{NodeSet, ProcessId, ServerRank, Simulation, Status, Term};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,6 +19,8 @@ pub struct Win {
     pub absent: Vec<(ProcessId, Absence)>,
     /// The faults that left each of its voters without a quorum of its own, that brought it back, or that silenced a higher ID.
     pub faults: Faults,
+    /// The slow disks that it had to wait for.
+    pub slowed_by: Faults,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -93,6 +95,14 @@ impl Win {
         {
             absent.clear();
         }
+        // An old leader that was lost for another reason might have come back, had it not stopped since.
+        let has_stopped_first = matches!(failover.cause.problem, Problem::Crashed | Problem::Paused | Problem::Frozen);
+        if let Some(old) = failover.previous.filter(|&it| !has_stopped_first && !sim.node(it).is_up())
+            && (rivals - beaten).contains(old)
+            && absent.iter().all(|it| it.0 != old)
+        {
+            absent.extend(absence(old).map(|it| (old, it)));
+        }
         let skips: Vec<_> =
             absent.iter().filter(|it| it.1 == Absence::Skipped).filter_map(|it| now.skips.of(it.0)).collect();
         let faults = match (&choice, failover.previous) {
@@ -115,6 +125,7 @@ impl Win {
             was_leading,
             is_survivor,
             absent,
+            slowed_by: pace::slow_disks(sim, failover, node),
             faults,
         }
     }

@@ -67,6 +67,8 @@ pub struct Countdown {
     pub from: Option<Micros>,
     /// If no renewal reset it, the faults that stopped or cut off the process that was counting.
     pub restarted_by: Option<Faults>,
+    /// The drift of the clock that measured it.
+    pub skewed_by: Faults,
 }
 
 impl Failover {

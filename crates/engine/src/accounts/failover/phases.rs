@@ -23,6 +23,8 @@ pub enum PhaseKind {
     /// The network had healed, but TCP had yet to retransmit.
     Backoff,
     FailedAttempt,
+    /// Failed attempts, together with the waits between them.
+    Retries,
     /// The wait for the next attempt.
     Retry,
     /// The attempt that won or is in progress.
@@ -50,7 +52,7 @@ impl PhaseKind {
             PhaseKind::StillLeading => "still_leading",
             PhaseKind::Detection => "detection",
             PhaseKind::Blocked => "blocked",
-            PhaseKind::FailedAttempt => "failed_attempt",
+            PhaseKind::FailedAttempt | PhaseKind::Retries => "failed_attempt",
             PhaseKind::Backoff => "tcp_backoff",
             PhaseKind::Retry => "retry",
             PhaseKind::Election => "election",
@@ -132,7 +134,7 @@ impl Accounts<'_> {
             });
             for index in 1..phases.len() - 1 {
                 if (phases[index].kind, phases[index + 1].kind) == (PhaseKind::Retry, PhaseKind::FailedAttempt) {
-                    phases[index].kind = PhaseKind::FailedAttempt;
+                    phases[index].kind = PhaseKind::Retries;
                 }
             }
         }
@@ -210,6 +212,7 @@ impl Accounts<'_> {
                 Some((mark, _)) if self.sim.has_service() => {
                     add(PhaseKind::Unanswered(attempt.node.into()), attempt.began.at, mark.at)
                 }
+                Some((mark, _)) if mark <= failover.began => add(PhaseKind::Retries, attempt.began.at, mark.at),
                 Some((mark, _)) => add(PhaseKind::FailedAttempt, attempt.began.at, mark.at),
                 None => add(PhaseKind::Election, attempt.began.at, end),
             }
@@ -223,6 +226,10 @@ impl Accounts<'_> {
 
 fn join_equal(phases: &mut Vec<Phase>) {
     phases.dedup_by(|next, phase| {
+        if [PhaseKind::FailedAttempt, PhaseKind::Retries].iter().all(|it| [next.kind, phase.kind].contains(it)) {
+            next.kind = PhaseKind::Retries;
+            phase.kind = PhaseKind::Retries;
+        }
         if next.kind == phase.kind {
             phase.until = next.until;
         }

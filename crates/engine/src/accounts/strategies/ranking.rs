@@ -138,7 +138,8 @@ impl Ranking {
             let last = Arc::make_mut(last);
             let (cause, detection) = blame::ranking::deposed(now, leader);
             blame::revise(now, last, leader, cause.clone());
-            if let Some(began) = last.election_start().filter(|_| is_late && !last.has_survivor()) {
+            let is_unseated = (is_late || last.winner() == Some(leader)) && !last.has_survivor();
+            if let Some(began) = last.election_start().filter(|_| is_unseated) {
                 last.add_attempt(Attempt { faults: cause.faults, ..Attempt::new(leader, None, began) });
             }
             last.reopen(sim, detection);

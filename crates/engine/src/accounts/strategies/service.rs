@@ -3,7 +3,7 @@
 use super::Strategy;
 use crate::accounts::Moment;
 use crate::accounts::blame::service::{deposed, dismissed_after_repair, reaches_majority};
-use crate::accounts::blame::{Wait, breaks_since, head_start, revise};
+use crate::accounts::blame::{Wait, breaks_since, head_start, pace, revise};
 use crate::accounts::failover::{Attempt, Defeat, Failover, Obstacle, Problem, Win};
 use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{CoordinationState, Note, ProcessId, Simulation, Term};
@@ -140,6 +140,7 @@ impl Service {
         if from > failover.countdown.from {
             let counts = |it: ProcessId| it == counter || !it.is_node() && !counter.is_node();
             failover.countdown.from = from;
+            failover.countdown.skewed_by = pace::drift(sim, counter, from.unwrap_or(began));
             failover.countdown.restarted_by =
                 has_restarted.then(|| breaks_since(sim, began, &|a, b| counts(a) && counts(b)));
         }

@@ -29,7 +29,11 @@ fn a_candidate_that_ignores_heartbeats_is_said_to_lack_the_result() {
 fn campaigns_against_a_working_leader_are_failed_attempts() {
     let player = play("paxos, seed: 380", "at: 6843806us, link: {from: 4, to: 3, latency: 1500ms}", 11);
     assert_tells(&player, &["N4 noticed", "Six attempts failed", "refused N4", "first in the deciding round"]);
-    assert!(latest(&player).describe_phases().starts_with("Waiting for a timeout: 582 ms. Failed attempt: 2,436 ms"));
+    assert!(
+        latest(&player)
+            .describe_phases()
+            .starts_with("Waiting for a timeout: 582 ms. Failed attempts and waits: 2,436 ms")
+    );
 }
 
 #[test]
@@ -99,4 +103,19 @@ fn a_server_that_missed_its_removal_is_blamed_on_that_removal() {
 fn a_timer_that_a_setting_restarted_is_no_heartbeat() {
     let player = play("bully", "at: 2s, crash: 5; at: 2100ms, tune: {silence: 400ms}", 3);
     assert_tells(&player, &["noticed after 500 ms. Its timer ran out"]);
+}
+
+#[test]
+fn a_node_that_never_followed_the_leader_did_not_miss_its_heartbeats() {
+    let player = play("bully", "at: 2s, pause: 4; at: 3s, crash: 5; at: 5s, resume: 4", 6);
+    assert_tells(&player, &["resumed N4", "N4 didn't get the last election's result in time"]);
+}
+
+#[test]
+fn every_round_of_a_reunion_is_counted() {
+    let script = "at: 2s, cut: {from: 5, to: 1}; at: 3s, link: {from: 5, to: 4, latency: 200ms}; at: 4s, heal: true";
+    assert_tells(
+        &play("bully", script, 12),
+        &["Two attempts failed", "N4 won, but", "Two nodes led at once for 130 ms"],
+    );
 }

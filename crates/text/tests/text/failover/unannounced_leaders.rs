@@ -45,7 +45,7 @@ fn a_node_that_replaces_the_old_leader_without_hearing_of_the_new_one_is_a_secon
 #[test]
 fn a_node_that_never_hears_of_the_new_leader_names_the_link_to_that_leader() {
     let player = play("ring, seed: 1", "at: 1343ms, isolate: 5; at: 1343ms, cut: {from: 1, to: 4}", 4);
-    assert_tells(&player, &["cut the link between N1 and N4. N1 didn't hear from N4"]);
+    assert_tells(&player, &["cut the link between N1 and N4. N1 didn't get the last election's result"]);
 }
 
 #[test]

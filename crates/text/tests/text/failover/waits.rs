@@ -1,6 +1,6 @@
 //! The waits that make up a failover, and what is told while they last.
 
-use super::helpers::{CLUSTERS, assert_tells, play, step_until, words};
+use super::helpers::{CLUSTERS, assert_tells, full_text, latest, play, step_until, words};
 use conclave_engine::accounts::failover::{Phase, PhaseKind};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{Fault, MILLISECOND, SECOND, Target};
@@ -188,4 +188,41 @@ fn many_waits_for_replies_merge_into_one_phase() {
         .map(|phase| phase.kind.id())
         .collect();
     assert_eq!(ids, ["detection", "unanswered"]);
+}
+
+#[test]
+fn a_phase_that_includes_the_waits_between_attempts_says_so() {
+    let player = play("paxos", "at: 2s, isolate: 1; at: 3s, slow_disk: 2, time: 50ms; at: 5s, rejoin: 1", 12);
+    let phases = latest(&player).describe_phases();
+    assert!(phases.contains("Failed attempts and waits: 1,2"), "{phases}");
+}
+
+#[test]
+fn a_disk_is_named_only_if_the_takeover_waited_for_it() {
+    for (cluster, needed, other) in [("zab", "4", "1"), ("kafka", "S1", "5")] {
+        let with_disk = |node| play(cluster, &format!("at: 2s, slow_disk: {node}, time: 1s; at: 3s, crash: leader"), 9);
+        assert_tells(&with_disk(needed), &["disk latency", "had to wait for disk writes"]);
+        assert!(!full_text(&latest(&with_disk(other))).contains("disk"), "{cluster}");
+    }
+}
+
+#[test]
+fn a_clock_is_named_only_if_it_noticeably_shortened_the_countdown() {
+    for (rate, is_named) in [("+50%", true), ("+1%", false)] {
+        let player = play("kafka", &format!("at: 2s, drift: S1, rate: {rate}; at: 5s, crash: leader"), 9);
+        assert_eq!(latest(&player).rows[1].with_details().ends_with("so the countdown ended early."), is_named);
+    }
+}
+
+#[test]
+fn an_old_leader_that_is_chosen_again_in_vain_has_failed_attempts() {
+    let script = "at: 2s, crash: 1; at: 3s, cut: {from: 5, to: 2}; at: 6s, link: {from: 5, to: 3, latency: 2s}";
+    let text = full_text(&latest(&play("zab", script, 30)));
+    assert!(text.contains("attempts failed") && text.contains("gave up waiting"), "{text}");
+}
+
+#[test]
+fn an_old_leader_that_crashed_during_the_wait_is_said_to_be_down() {
+    let player = play("zookeeper", "at: 2s, crash: S1; at: 3s, crash: S2; at: 4s, crash: 2; at: 7s, restart: S1", 12);
+    assert_tells(&player, &["crashed S1 and S2", "N2 (down) couldn't compete"]);
 }
