@@ -31,6 +31,7 @@ failover-after = nach { $time }
 failover-after-origin = { $time } nach { $origin }
 failover-origin-fault = dem Fehler
 failover-origin-failover = dem vorigen Failover
+failover-origin-takeover = der Übernahme durch { $node }
 failover-origin-wait = Beginn der Wartezeit ({ $node })
 failover-origin-reunion = dem Kontakt der Leader
 failover-origin-detection = der Erkennung ({ $node })

@@ -31,6 +31,7 @@ failover-after = after { $time }
 failover-after-origin = { $time } after { $origin }
 failover-origin-fault = the fault
 failover-origin-failover = the previous failover
+failover-origin-takeover = { $node }'s takeover
 failover-origin-wait = { $node } began to wait
 failover-origin-reunion = the leaders met
 failover-origin-detection = { $node } noticed
@@ -282,7 +283,7 @@ failover-defeat-outvoted = { $nodes } fell short{ $in_term }, because too many v
 failover-defeat-split = { $rivals } split the vote{ $in_term }, so no candidate got { $needed }
 failover-defeat-preempted = a higher { $term_word } overtook { $node }'s
 failover-defeat-refused = { $voters } refused { $node }: { $reason }
-failover-defeat-unfinished = { $node } gave up waiting for a result
+failover-defeat-unfinished = { $node } gave up waiting for the election to finish
 failover-defeat-unseated =
     { $has_terms ->
         [true] { $node } won, but a rival's higher { $term_word } unseated it

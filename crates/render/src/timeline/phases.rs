@@ -9,7 +9,7 @@ use crate::anchor::Anchor;
 use crate::picture::Font;
 use conclave_engine::accounts::failover::{Failover, Phase, PhaseKind};
 use conclave_engine::playback::timeline::{LaneState, PlayedFailover};
-use conclave_engine::sim::Micros;
+use conclave_engine::sim::{Micros, ProcessId};
 use conclave_text::failover::{describe_phase, phase_name};
 use conclave_text::{format_duration, printed_span, t, with_names};
 
@@ -82,18 +82,28 @@ pub(super) fn draw_phases(scene: &TimelineScene<'_>, played: &PlayedFailover, li
     let left = scene.layout.x(played.failover.since.at as f64);
     let right = scene.layout.x(last.until as f64);
     move_labels_aside(scene, left, right, list);
-    // A leader that kept working after the fault keeps the top edge of its bar.
-    let lost = scene.layout.x(played.failover.began.at as f64);
-    let edge = STILL_LEADING_REM * scene.layout.rem;
-    let mut cover = block(scene, lost, right - lost);
-    cover.rect(left, scene.layout.top() + edge, lost - left, scene.layout.lane_height() - edge);
-    list.fill(Color::Sheet, cover);
+    list.fill(Color::Sheet, block(scene, left, right - left));
+    draw_working_leader(scene, &played.failover, left, list);
     for &phase in &played.phases {
         draw_phase(scene, &played.failover, phase, list);
     }
     if let Some(label) = lingering_label(scene, &played.failover, right) {
         list.text(label);
     }
+}
+
+/// A leader that kept working after the fault has its color on the top edge, from `left` until it was lost.
+fn draw_working_leader(scene: &TimelineScene<'_>, failover: &Failover, left: f64, list: &mut DisplayList) {
+    let Some(leader) = failover.previous.filter(|_| failover.since.at < failover.began.at) else { return };
+    let layout = scene.layout;
+    let mut edge = PathBuilder::default();
+    edge.rect(left, layout.top(), layout.x(failover.began.at as f64) - left, STILL_LEADING_REM * layout.rem);
+    list.fill(color_at(scene, leader, failover.since.at), edge);
+}
+
+fn color_at(scene: &TimelineScene<'_>, node: ProcessId, at: Micros) -> Color {
+    let span = scene.index.lanes.within(scene.sim.topology().slot(node), at, at).last();
+    Color::for_term(span.and_then(|span| span.term.or(span.tenure)).map(|term| term.number))
 }
 
 fn block(scene: &TimelineScene<'_>, left: f64, width: f64) -> PathBuilder {
@@ -123,18 +133,13 @@ fn draw_phase(scene: &TimelineScene<'_>, failover: &Failover, phase: Phase, list
     let layout = scene.layout;
     let left = layout.x(phase.from as f64);
     let width = layout.x(phase.until as f64) - left;
-    let winner = failover
-        .win
-        .as_ref()
-        .and_then(|win| scene.index.lanes.within(scene.sim.topology().slot(win.node), win.mark.at, win.mark.at).last());
+    let winner = failover.win.as_ref().map_or(Color::for_term(None), |win| color_at(scene, win.node, win.mark.at));
     let (color, opacity) = match phase.kind {
         PhaseKind::Election
         | PhaseKind::Notification
         | PhaseKind::Finalization
         | PhaseKind::Announcement
-        | PhaseKind::Synchronization => {
-            (Color::for_term(winner.and_then(|span| span.term.or(span.tenure)).map(|term| term.number)), 30)
-        }
+        | PhaseKind::Synchronization => (winner, 30),
         PhaseKind::FailedAttempt | PhaseKind::Retries | PhaseKind::Blocked | PhaseKind::Backoff => (Color::Muted, 40),
         PhaseKind::StillLeading
         | PhaseKind::Detection

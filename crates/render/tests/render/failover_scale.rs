@@ -4,7 +4,7 @@ use super::timeline::{new_layout, new_player, new_scene};
 use conclave_engine::playback::timeline::PlayedFailover;
 use conclave_engine::sim::SECOND;
 use conclave_render::timeline::layout::TimelineLayout;
-use conclave_render::timeline::{DisplayList, Shape, draw_numbered_overview, widen_failover};
+use conclave_render::timeline::{Color, DisplayList, Shape, draw_numbered_overview, widen_failover};
 use conclave_test_support::scenario_run::open_document;
 use conclave_text::Words;
 
@@ -43,4 +43,13 @@ fn the_warning_about_the_scale_moves_aside_for_an_early_fault() {
         _ => None,
     });
     assert!(label.unwrap().at.0 > 0.0);
+}
+
+#[test]
+fn the_top_edge_has_the_color_of_the_leader_that_kept_working() {
+    let list = draw_after("{at: 1s, isolate: 1}, {at: 3500ms, timeout_now: follower}");
+    let colors =
+        list.shapes.iter().filter_map(|shape| if let Shape::Path(path) = shape { Some(path.color) } else { None });
+    let over_the_lanes = colors.skip_while(|&color| color != Color::Sheet).nth(1);
+    assert_eq!(over_the_lanes, Some(Color::for_term(Some(2))));
 }

@@ -25,13 +25,19 @@ impl Teller<'_> {
         let since = self.failover.since;
         let faults = self.failover.cause.faults.all();
         faults.iter().find(|it| it.mark.at != since.at)?;
-        if let Some(id) = faults.iter().find(|it| it.mark == since).map(|it| it.action.fault.id()) {
+        if let Some(fault) = faults.iter().find(|it| it.mark == since) {
+            let id = fault.action.fault.id();
             let is_ambiguous = faults.iter().any(|it| it.mark.at != since.at && it.action.fault.id() == id);
             let id = if is_ambiguous { "other" } else { id };
             return Some(t!("failover-origin-action", id, time = format_instant(since.at)));
         }
-        if self.sim.accounts().failovers().iter().any(|it| it.began < since && it.ended == Some(since)) {
-            return Some(t!("failover-origin-failover").into());
+        if let Some(last) =
+            self.sim.accounts().failovers().iter().find(|it| it.began < since && it.ended == Some(since))
+        {
+            return Some(match last.win.as_ref().filter(|win| !win.was_leading) {
+                Some(win) => t!("failover-origin-takeover", node = win.node),
+                None => t!("failover-origin-failover").into(),
+            });
         }
         Some(match self.failover.detection {
             Some(it) if it.mark.at > since.at && since < self.failover.began => {

@@ -6,6 +6,7 @@ use super::state_rules::RuleTopic;
 use crate::formatting::{format_duration, spell_count};
 use crate::messages::store_writes;
 use crate::t;
+use conclave_engine::accounts::failover::Problem;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
 use conclave_engine::sim::{Event, EventId, EventKind, LossReason, ProcessId, Response};
 
@@ -77,7 +78,7 @@ impl<'a> Explainer<'a> {
         }
         let waited = format_duration(fired.at - setter.at);
         self.add_event_with_remark(setter.id, t!("why-timer-started", duration = waited));
-        let Some(leader) = self.last_followed_leader(fired.process, fired.id) else { return };
+        let Some(leader) = self.awaited_leader(fired) else { return };
         let mut lost: Option<&Event> = None;
         let mut more_lost = 0;
         for event in self.events_between(setter.id, fired.id) {
@@ -103,6 +104,17 @@ impl<'a> Explainer<'a> {
         }
         self.add_stalled_message(leader, fired, setter.id);
         self.add_earlier_outage(leader, setter.id);
+    }
+
+    /// The leader that a timeout was about. If it deposed one, the account says which, because the node may never have followed it.
+    fn awaited_leader(&self, fired: &Event) -> Option<ProcessId> {
+        let mut failovers = self.sim.accounts().failovers().iter();
+        let noticed = failovers.find(|it| it.detection.is_some_and(|it| it.mark.event == fired.id));
+        let unheard = noticed.filter(|it| matches!(it.cause.problem, Problem::Unheard(..) | Problem::Unannounced(..)));
+        unheard
+            .and_then(|it| it.previous)
+            .filter(|_| !self.sim.has_service())
+            .or_else(|| self.last_followed_leader(fired.process, fired.id))
     }
 
     /// Adds the first message from `leader` that a connection held back while the timer ran, and the cut behind that.

@@ -26,11 +26,11 @@ fn choice(sim: &dyn Simulation, _: &Failover, node: ProcessId) -> Option<Choice>
     Some(if is_on(sim, "zen_discovery") { Choice::Discovered } else { Choice::by_id(sim, node) })
 }
 
-/// `silent` omits challenges sent before the failover began, so this adds the unreachable nodes with higher IDs.
+/// `silent` omits challenges sent before the failover began. A challenge times out only if no higher ID has answered it.
 fn wait(sim: &dyn Simulation, step: &Step, _: &Failover, silent: NodeSet) -> Option<Waited> {
     let node = step.process.filter(|_| step.is_timer(sim, "answer"))?;
-    let unreachable = higher_ids(sim, node) - sim.node(node).connected_nodes();
-    Some((PhaseKind::Unanswered(silent | unreachable), step.timer_set.at))
+    let pinged = if is_on(sim, "zen_discovery") { sim.node(node).connected_nodes() } else { NodeSet::default() };
+    Some((PhaseKind::Unanswered(silent | (higher_ids(sim, node) - pinged)), step.timer_set.at))
 }
 
 /// After an OK, a candidate waits for that node's Coordinator message. The lower candidates defer to it in turn.

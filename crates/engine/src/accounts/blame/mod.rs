@@ -6,7 +6,7 @@
 //!    (`suspicions`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
 //!    After an earlier failover, a node may also have been left out of its election (`skips`), or have acted on an old
 //!    message (`trail`).
-//! 3. The strategies can add to that cause: another failure of the leader ([`amend`]), an earlier fault that sped up the
+//! 3. The strategies can amend that cause with another failure of the leader ([`amend`]), an earlier fault that sped up the
 //!    detection ([`head_start`]), a change of the voters (`quorum::reconfiguration` and `removal`), timeouts forced at the same instant
 //!    (`orders::forced_at`), and the repair of a service (`service::dismissed_after_repair`). They [`revise`] it
 //!    if the leader recovers, and other faults then depose it.

@@ -11,7 +11,7 @@ const NOTICEABLE_DRIFT: i32 = 100_000;
 /// The drift of the clock by which `counter` has been counting down from the time `since`.
 pub fn drift(sim: &dyn Simulation, counter: ProcessId, since: Micros) -> Faults {
     let skews = |it: &&Impairment| {
-        matches!(it.effect, Effect::Drift(ppm) if ppm.abs() > NOTICEABLE_DRIFT)
+        matches!(it.effect, Effect::Drift(ppm) if ppm.abs() >= NOTICEABLE_DRIFT)
             && it.began.at <= since
             && it.until > sim.now()
     };

@@ -160,7 +160,7 @@ fn example(silences: &[(ProcessId, Blame)], faults: &Faults) -> Option<(ProcessI
 
 /// The faults that leave `leader` without a quorum:
 ///
-/// 1. one fault that suffices for all voters, as `Blame::together` finds it, unless an action has just cost the quorum,
+/// 1. one fault that suffices for every silent voter, as `Blame::together` finds it, unless an action has just cost the quorum,
 /// 2. or else those that are needed, if a voter is lost once it is disconnected, has left or has one of the `silences` for certain,
 /// 3. or else, because chance had a part, all that silenced a voter, and the action that has just cost the quorum.
 fn break_quorum(now: Moment, leader: ProcessId, silences: &[(ProcessId, Blame)]) -> Faults {

@@ -77,9 +77,10 @@ pub fn deposed(now: Moment, leader: ProcessId) -> (Cause, Option<Detection>) {
     if let Some(candidacy) = now.winner.and_then(|winner| sim.facts().candidacies().latest_of(winner)) {
         let wait = Wait::new(sim, candidacy.node, candidacy.from);
         let outranking = higher_ids(sim, candidacy.node) - higher_ids(sim, leader);
-        let is_explained = |peer| wait.for_replies(peer).is_some_and(|it| it.follows_from(&cause.faults));
-        let unexplained = outranking.nodes().filter(|&peer| !is_explained(peer)).collect();
-        cause.faults.merge(&unanswered(wait, unexplained).faults);
+        let answers = |peer| if now.rules.relays() { wait.for_replies(peer) } else { wait.for_votes(peer) };
+        let unexplained = outranking.nodes().filter_map(answers).filter(|it| !it.follows_from(&cause.faults));
+        let blame = Blame::together(&unexplained.collect::<Vec<_>>());
+        cause.faults.merge(&blame.unwrap_or_default().faults);
     }
     let detection = match cause.problem {
         Problem::Returned(_) => now.detection,
@@ -106,6 +107,10 @@ fn explain_election(now: Moment, leader: ProcessId, trail: &[&Reaction]) -> Opti
         Some(Cause { problem: Problem::Unheard(node, silence), faults })
             if was_electing || first.old_leader != Some(leader) =>
         {
+            // The result is announced once, so a fault that ended soon after the win can have stopped it.
+            let since = tenure_start(sim, leader).saturating_sub(sim.failover_rules().timeout);
+            let earlier = faults.is_empty().then(|| (now.rules.explain_timeout)(Wait::new(sim, node, since), leader));
+            let (silence, faults) = earlier.flatten().map_or((silence, faults), |it| (it.silence, it.faults));
             Some(Cause { problem: Problem::Unannounced(node, silence), faults })
         }
         Some(cause) if !matches!(cause.problem, Problem::Unheard(..)) && !cause.faults.is_empty() => {

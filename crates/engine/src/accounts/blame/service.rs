@@ -41,6 +41,7 @@ pub fn deposed(now: Moment, leader: ProcessId, detection: Option<Detection>) -> 
     let is_ordered = now.order.is_some_and(|it| it.faults.all().iter().any(|order| order.mark.at > wait.since));
     let blame = (now.rules.explain_timeout)(wait, leader)
         .filter(|it| !is_ordered || it.is_certain && detection.timer_set.is_some());
+    let blame = blame.filter(|it| it.is_certain || late_news().is_none());
     match (detection.means, blame) {
         (Means::Rebalance, _) => Problem::NotPreferred.into(),
         (Means::Ordered | Means::Vacant | Means::OwnLease, _) => ordered_or(Problem::Displaced),

@@ -9,7 +9,9 @@
 
 use super::{Faults, tenure_start};
 use crate::accounts::failover::Silence;
+use crate::sim::facts::has_purpose;
 use crate::sim::journal::{Culprit, Detection, Effect, Impairment, Loss};
+use crate::sim::network::message::Purpose;
 use crate::sim::protocol::Transport;
 use crate::sim::{Fault, Micros, ProcessId, SettingScope, Simulation};
 use std::cmp::Reverse;
@@ -74,6 +76,8 @@ enum Awaited {
     Heartbeat,
     Renewal,
     Reply,
+    /// The reply to an election message.
+    Vote,
 }
 
 struct Clue<'a> {
@@ -95,8 +99,8 @@ impl<'a> Wait<'a> {
     /// It extends until now, because a later fault can also keep the next heartbeat from arriving.
     pub fn before(sim: &'a dyn Simulation, detection: Detection) -> Wait<'a> {
         // A service's client steps down on a deadline of its own. A quorum's leader does so in a periodic check.
-        let deadline = detection.timer_set.filter(|_| sim.has_service()).map(|it| detection.mark.at - it.at);
-        let waited = detection.means.timeout().or(deadline).unwrap_or(sim.failover_rules().timeout);
+        let until_deadline = detection.timer_set.filter(|_| sim.has_service()).map(|it| detection.mark.at - it.at);
+        let waited = detection.means.timeout().or(until_deadline).unwrap_or(sim.failover_rules().timeout);
         Wait {
             sim,
             waiter: detection.process,
@@ -115,9 +119,19 @@ impl<'a> Wait<'a> {
         self.choose(self.clues(sender, Awaited::Renewal))
     }
 
-    /// What kept `peer` from answering. A reply doesn't wait for its sender's clock.
+    /// What kept `peer` from answering.
     pub fn for_replies(self, peer: ProcessId) -> Option<Blame> {
-        let mut clues = self.clues(peer, Awaited::Reply);
+        self.for_answers(peer, Awaited::Reply)
+    }
+
+    /// The same for an election message, whose answer doesn't depend on any heartbeat.
+    pub fn for_votes(self, peer: ProcessId) -> Option<Blame> {
+        self.for_answers(peer, Awaited::Vote)
+    }
+
+    /// An answer doesn't wait for its sender's clock.
+    fn for_answers(self, peer: ProcessId, awaited: Awaited) -> Option<Blame> {
+        let mut clues = self.clues(peer, awaited);
         clues.retain(|clue| clue.silence != Silence::Clock(peer));
         // A fast clock or a shorter timeout suffices only if the wait was shorter than a normal round trip.
         for clue in clues.iter_mut().filter(|clue| matches!(clue.silence, Silence::Clock(_) | Silence::Late)) {
@@ -158,12 +172,20 @@ impl<'a> Wait<'a> {
 
     /// One clue for each effect that a fault has had, on either process or on the way from `peer`.
     fn clues(self, peer: ProcessId, awaited: Awaited) -> Vec<Clue<'a>> {
-        let is_reply = awaited == Awaited::Reply;
+        let is_reply = matches!(awaited, Awaited::Reply | Awaited::Vote);
         let is_two_way = awaited != Awaited::Heartbeat || self.sim.uses_connections();
         let links = [(peer, peer), (self.waiter, self.waiter), (peer, self.waiter), (self.waiter, peer)];
         let links = if is_two_way { &links[..] } else { &links[..3] };
         let journal = self.sim.journal();
-        let is_missed = |it: &&Loss| links.contains(&(it.flight.message.from, it.flight.message.to));
+        let is_awaited = |kind| match awaited {
+            _ if self.sim.uses_connections() => true,
+            Awaited::Vote => !has_purpose(self.sim, kind, Purpose::Heartbeat),
+            Awaited::Heartbeat => !has_purpose(self.sim, kind, Purpose::Candidacy),
+            Awaited::Renewal | Awaited::Reply => true,
+        };
+        let is_missed = |it: &&Loss| {
+            links.contains(&(it.flight.message.from, it.flight.message.to)) && is_awaited(it.flight.message.kind)
+        };
         let lost: Vec<&Loss> = journal.losses_since(self.since).filter(is_missed).collect();
         let missed = lost.iter().filter(|it| it.flight.arrives_at <= self.timed_out_at).count().max(1);
         let impaired = links.iter().flat_map(|&(from, to)| {

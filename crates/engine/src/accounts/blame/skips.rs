@@ -31,13 +31,15 @@ impl Skips {
         };
         // Under packet loss, heartbeats skip nodes all the time, and for the same reason until the next action.
         let is_routine = winner.is_none() && !step.has_election_traffic(sim.message_kinds());
+        let wait = Wait::new(sim, waiter, step.timer_set.at);
         for node in skipped.nodes() {
             if is_routine && self.0.iter().any(|it| it.node == node && it.at > sim.facts().last_fault_at()) {
                 continue;
             }
             self.0.retain(|it| it.node != node);
             if sim.node(waiter).connected_nodes().contains(node)
-                && let Some(blame) = Wait::new(sim, waiter, step.timer_set.at).for_replies(node)
+                && let Some(blame) =
+                    if step.skipped().is_some() { wait.for_replies(node) } else { wait.for_votes(node) }
             {
                 self.0.push(Skip { node, waiter, at: sim.now(), blame });
             }

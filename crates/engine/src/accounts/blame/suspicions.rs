@@ -72,7 +72,7 @@ pub fn explain_suspicion(now: Moment, leader: ProcessId, first: &Reaction) -> Op
 }
 
 /// The repairs of these `faults` without which the node couldn't have challenged the leader. It can get around a single
-/// cut link, unless it deposes the leader by rejecting a heartbeat on that link.
+/// cut or lossy link, unless it deposes the leader by rejecting a heartbeat on that link.
 fn awaited_repairs(sim: &dyn Simulation, leader: ProcessId, first: &Reaction, faults: &Faults) -> Faults {
     let delivery = sim.kernel().facts.step.delivery;
     let has_rebuffed = delivery
@@ -82,5 +82,7 @@ fn awaited_repairs(sim: &dyn Simulation, leader: ProcessId, first: &Reaction, fa
         it.is_break() && it.fault.as_ref().is_some_and(|fault| faults.contains(fault) && is_total(&fault.action.fault))
     };
     let own = sim.journal().all_impairments().filter(|&(from, to, _)| from == first.node || to == first.node);
-    Faults::of(own.map(|(.., it)| it).filter(kept_away).flat_map(|it| &it.repair))
+    let reversals = faults.all().iter().filter_map(|it| sim.journal().reversal_of(it));
+    let reopenings = reversals.filter(|it| has_rebuffed && it.mark > first.mark);
+    Faults::of(own.map(|(.., it)| it).filter(kept_away).flat_map(|it| &it.repair).chain(reopenings))
 }

@@ -71,7 +71,7 @@ fn delays(sim: &dyn Simulation, candidacy: &Candidacy, willing: NodeSet) -> Faul
     }
     let wait = Wait::new(sim, node, candidacy.from);
     let (late, blames): (Vec<ProcessId>, Vec<Blame>) =
-        (willing - candidacy.votes).nodes().filter_map(|it| Some((it, wait.for_replies(it)?))).unzip();
+        (willing - candidacy.votes).nodes().filter_map(|it| Some((it, wait.for_votes(it)?))).unzip();
     let were_needed = !sim.is_quorum(node, willing - late.into_iter().collect());
     Blame::together(&blames).filter(|_| were_needed).unwrap_or_default().faults
 }

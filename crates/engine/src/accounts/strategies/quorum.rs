@@ -78,7 +78,14 @@ impl Strategy for Quorum {
             now.detection.filter(|it| is_blocked || sim.facts().takes_part(it.process)),
             now.winner,
         );
-        head_start(now, failover, deposes_alone);
+        head_start(now, failover, |now, leader, it| {
+            let has_peers = now
+                .sim
+                .topology()
+                .nodes()
+                .any(|peer| peer != it.process && now.sim.network().is_linked(it.process, peer));
+            has_peers && deposes_alone(now, leader, it)
+        });
         if matches!(failover.cause.problem, Problem::Forced(_)) && (is_new || now.step.is_action()) {
             failover.cause.faults.merge(&orders::forced_at(sim, failover.since.at));
         }

@@ -3,7 +3,7 @@
 use super::Strategy;
 use crate::accounts::Moment;
 use crate::accounts::blame::service::{deposed, dismissed_after_repair, reaches_majority};
-use crate::accounts::blame::{Wait, breaks_since, head_start, pace, revise};
+use crate::accounts::blame::{Wait, breaks_since, head_start, pace, revise, stopping};
 use crate::accounts::failover::{Attempt, Defeat, Failover, Obstacle, Problem, Win};
 use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{CoordinationState, Note, ProcessId, Simulation, Term};
@@ -74,6 +74,10 @@ impl Strategy for Service {
         }
         if let Some(leader) = failover.previous {
             failover.damage.check_replicas(sim, leader);
+            // While no node can take over, a leader that is cut off from the service might yet come back.
+            if now.step.is_action() && failover.current_stall().is_some() && sim.node(leader).is_down() {
+                failover.cause.faults.merge(&stopping(sim, leader));
+            }
         }
         if now.is_routine() && !is_new {
             return None;

@@ -98,7 +98,7 @@ impl Kernel {
 
 /// Reads the journal as it grows, on behalf of a higher layer. A reader rewinds with the run, and can't change it.
 pub trait Reader: std::fmt::Debug + Send + Sync {
-    /// Called after each step that isn't routine. Returns whether to call it after the next step in any case.
+    /// Called after each step that isn't routine. Returns `true` to be called after routine steps too.
     fn read(&mut self, sim: &dyn Simulation) -> bool;
     fn findings(&self) -> &dyn Any;
     fn duplicate(&self) -> Box<dyn Reader>;

@@ -134,3 +134,10 @@ fn accounts_and_active_faults_outlast_the_journals_limit() {
     assert_eq!(named(&player, 1), ["crash"]);
     assert_eq!(named(&player, 2), ["isolate", "heal"]);
 }
+
+#[test]
+fn lost_heartbeats_do_not_explain_an_unanswered_challenge() {
+    let script = "{at: 2s, drop: {kind: election, from: 2, to: 3, every: true}},\
+        {at: 3s, drop: {kind: heartbeat, from: 3, to: 2, every: true}}";
+    assert_eq!(named(&play("bully", script, 5), 1), ["drop", "drop"]);
+}

@@ -92,12 +92,14 @@ impl Generator<'_> {
         let time = self.share_of_timeout(&[1, 5, 30, 70, 150, 300, 300, 600]).min(60_000_000);
         let loss = self.pick(&[10_000, 200_000, 500_000, 900_000, 1_000_000]);
         let next = MessageSelector::Matching { kind: None, from: Some(from), to: Some(to) };
-        let all = MessageSelector::All { kind: None, from: Some(from), to: Some(to) };
+        let kinds = self.sim.message_kinds().len() as u64;
+        let kind = self.rng.bernoulli(500_000).then(|| self.rng.between(0, kinds - 1) as u8);
+        let all = MessageSelector::All { kind, from: Some(from), to: Some(to) };
         let link = |latency, loss| Fault::ConfigureLink { from, to, both, config: LinkConfig { latency, loss } };
         match self.rng.between(0, 15) {
             0..=3 => link(Some((time, time)), None),
             4 | 5 => link(None, Some(loss)),
-            6 | 7 => Fault::Drop(self.pick(&[next, next, all])),
+            6 | 7 => Fault::Drop(self.pick(&[next, all, all])),
             8 => Fault::Delay(self.pick(&[next, all, all]), time),
             9..=11 => Fault::Drift(from, self.pick(&[1, -1_000, 200_000, -200_000, 1_000_000, 5_000_000, -850_000])),
             12 | 13 => Fault::SlowDisk(from, DiskConfig { latency: Some((time, time)), ..DiskConfig::default() }),

@@ -3,6 +3,7 @@
 use super::helpers::{assert_tells, full_text, latest, play, step_until, words};
 use conclave_test_support::cluster::n;
 use conclave_text::failover::tell;
+use conclave_text::why::{Question, explain};
 
 #[test]
 fn a_node_that_the_ring_left_out_is_explained_in_both_failovers() {
@@ -118,4 +119,21 @@ fn every_round_of_a_reunion_is_counted() {
         &play("bully", script, 12),
         &["Two attempts failed", "N4 won, but", "Two nodes led at once for 130 ms"],
     );
+}
+
+#[test]
+fn a_cut_that_was_healed_just_after_it_stopped_the_announcement_is_named() {
+    let player =
+        play("ring, nodes: 3, seed: 1938", "at: 14718150us, cut: {from: 1, to: 2}; at: 18930915us, heal: true", 22);
+    assert_tells(&player, &["cut the link between N1 and N2", "N2 didn't get the last election's result"]);
+}
+
+#[test]
+fn details_show_the_lost_messages_of_the_leader_that_the_row_names() {
+    let mut player = play("raft, seed: 1", "at: 2s, cut: {from: 3, to: 4}; at: 2s, isolate: 2", 2);
+    step_until(&mut player, |sim| sim.accounts().failovers().len() == 3);
+    assert_tells(&player, &["N4 didn't hear from N3"]);
+    let details = explain(&words(&player), player.sim(), Question::Failover);
+    let evidence: String = details.sections[1].steps.iter().map(|step| step.text()).collect();
+    assert!(evidence.contains("N3 sends") && !evidence.contains("isolated"), "{evidence}");
 }

@@ -208,7 +208,7 @@ fn a_disk_is_named_only_if_the_takeover_waited_for_it() {
 
 #[test]
 fn a_clock_is_named_only_if_it_noticeably_shortened_the_countdown() {
-    for (rate, is_named) in [("+50%", true), ("+1%", false)] {
+    for (rate, is_named) in [("+10%", true), ("+1%", false)] {
         let player = play("kafka", &format!("at: 2s, drift: S1, rate: {rate}; at: 5s, crash: leader"), 9);
         assert_eq!(latest(&player).rows[1].with_details().ends_with("so the countdown ended early."), is_named);
     }
@@ -224,5 +224,5 @@ fn an_old_leader_that_is_chosen_again_in_vain_has_failed_attempts() {
 #[test]
 fn an_old_leader_that_crashed_during_the_wait_is_said_to_be_down() {
     let player = play("zookeeper", "at: 2s, crash: S1; at: 3s, crash: S2; at: 4s, crash: 2; at: 7s, restart: S1", 12);
-    assert_tells(&player, &["crashed S1 and S2", "N2 (down) couldn't compete"]);
+    assert_tells(&player, &["crashed S1, S2 and N2", "N2 (down) couldn't compete"]);
 }
