@@ -130,10 +130,11 @@ failover-problem-outdated = { $node } reagierte auf eine alte Nachricht, die auf
 failover-problem-unannounced = { $node } erhielt das Ergebnis der letzten Wahl nicht rechtzeitig
 failover-problem-removed = { $node } erfuhr nie von seiner Entfernung und lief ohne Heartbeats in einen Timeout.
 failover-problem-skipped = Die Wahl von { $leader } hatte { $node } übergangen
+failover-later = { $time } später
 failover-gave-up =
     { $service ->
-        [database] Er begann { $time } später, sich selbst herabzustufen.
-       *[other] Er trat { $time } später von selbst zurück.
+        [database] Er begann { $after }, sich selbst herabzustufen.
+       *[other] Er trat { $after } von selbst zurück.
     }
 # $why is one of the silences below.
 failover-because = { $clause }, denn { $why }.

@@ -130,10 +130,11 @@ failover-problem-outdated = { $node } acted on an old message that had been held
 failover-problem-unannounced = { $node } didn't get the last election's result in time
 failover-problem-removed = { $node } never learned of its removal, and timed out without heartbeats.
 failover-problem-skipped = { $leader }'s election had left out { $node }
+failover-later = { $time } later
 failover-gave-up =
     { $service ->
-        [database] It began to demote itself { $time } later.
-       *[other] It stepped down on its own { $time } later.
+        [database] It began to demote itself { $after }.
+       *[other] It stepped down on its own { $after }.
     }
 # $why is one of the silences below.
 failover-because = { $clause }, because { $why }.

@@ -16,11 +16,10 @@ impl Teller<'_> {
     fn describe_step_down(&self) -> Option<String> {
         let cost = self.sim.accounts().cost(self.failover);
         let step_down = cost.step_down.filter(|_| cost.gave_up && !self.has_noticed_itself())?;
-        Some(t!(
-            "failover-gave-up",
-            service = self.service,
-            time = self.time_until(Mark { at: step_down.at, event: step_down.step })
-        ))
+        let mark = Mark { at: step_down.at, event: step_down.step };
+        let after =
+            if self.origin().is_some() { self.after(mark) } else { t!("failover-later", time = self.time_until(mark)) };
+        Some(t!("failover-gave-up", service = self.service, after))
     }
 
     fn title_without_faults(&self) -> String {

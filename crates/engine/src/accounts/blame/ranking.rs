@@ -84,6 +84,10 @@ pub fn deposed(now: Moment, leader: ProcessId) -> (Cause, Option<Detection>) {
     }
     let detection = match cause.problem {
         Problem::Returned(_) => now.detection,
+        // An old message's own election belongs to an earlier failover.
+        Problem::Outdated(_) => {
+            trail.iter().rfind(|it| it.mark.at > tenure_start(sim, leader)).and_then(|it| it.suspicion)
+        }
         Problem::Handover => Some(Detection { means: Means::Ordered, ..suspicion }),
         _ => Some(suspicion),
     };
@@ -111,7 +115,8 @@ fn explain_election(now: Moment, leader: ProcessId, trail: &[&Reaction]) -> Opti
             let since = tenure_start(sim, leader).saturating_sub(sim.failover_rules().timeout);
             let earlier = faults.is_empty().then(|| (now.rules.explain_timeout)(Wait::new(sim, node, since), leader));
             let (silence, faults) = earlier.flatten().map_or((silence, faults), |it| (it.silence, it.faults));
-            Some(Cause { problem: Problem::Unannounced(node, silence), faults })
+            let problem = if higher_ids(sim, leader).contains(node) { Problem::Skipped } else { Problem::Unannounced };
+            Some(Cause { problem: problem(node, silence), faults })
         }
         Some(cause) if !matches!(cause.problem, Problem::Unheard(..)) && !cause.faults.is_empty() => {
             return Some(cause);

@@ -1,6 +1,6 @@
 //! Follows the attempts of an algorithm in which each candidate collects its own votes.
 
-use super::defeats::{find_defeat, find_past_defeat};
+use super::defeats::{find_defeat, find_past_defeat, reconsider};
 use crate::accounts::failover::{Attempt, Choice, Defeat, Failover, Head};
 use crate::sim::facts::{Candidacy, Motive, Step, has_purpose};
 use crate::sim::journal::Mark;
@@ -38,7 +38,11 @@ impl Failover {
             let attempt = &mut self.attempts[index];
             let is_unrelated =
                 step.timer().is_some() || step.delivery.is_some_and(|it| it.message.from != attempt.node);
-            if (attempt.defeat.is_some() || is_unrelated && !is_new) && step.process != Some(attempt.node) {
+            let is_answered =
+                step.delivery.is_some_and(|it| it.message.from == attempt.node && it.term == attempt.term);
+            if (attempt.defeat.is_some() && !is_answered || is_unrelated && !is_new)
+                && step.process != Some(attempt.node)
+            {
                 continue;
             }
             let is_own = |one: &&Candidacy| (one.node, one.step) == (attempt.node, attempt.candidacy);
@@ -53,6 +57,8 @@ impl Failover {
                 attempt.defeat = Some((Mark::now(sim), defeat));
                 attempt.faults = faults;
                 self.mark_split_vote(sim, candidacy.proposed_term());
+            } else if is_answered && candidacy.is_open {
+                reconsider(sim, attempt, candidacy);
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use super::campaigns::{is_writing, possible_votes, voter_of};
 use crate::accounts::blame::{Blame, Faults, Wait, separating, stopping};
-use crate::accounts::failover::Defeat;
+use crate::accounts::failover::{Attempt, Defeat};
 use crate::sim::facts::Candidacy;
 use crate::sim::journal::Loss;
 use crate::sim::{Node, NodeSet, ProcessId, Role, Simulation};
@@ -45,6 +45,18 @@ pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faul
     };
     let was_late = matches!(defeat, Defeat::Unfinished | Defeat::Preempted) && sim.is_quorum(node, willing);
     (defeat, if was_late { delays(sim, candidacy, willing & voters) } else { Faults::default() })
+}
+
+/// Another voter has answered an `attempt` that had already failed. It joins the voters named, and its refusal can show
+/// that the lost messages wouldn't have helped.
+pub fn reconsider(sim: &dyn Simulation, attempt: &mut Attempt, candidacy: &Candidacy) {
+    let Some((_, defeat)) = &mut attempt.defeat else { return };
+    match defeat {
+        Defeat::LostVotes(_) | Defeat::LostMessages(_) => (*defeat, attempt.faults) = find_defeat(sim, candidacy),
+        Defeat::StaleLog { .. } => *defeat = stale_log(sim, candidacy).unwrap_or(*defeat),
+        Defeat::Refused(voters, reason) => *voters = *voters | refusers(candidacy, reason.0),
+        _ => {}
+    }
 }
 
 /// For a `candidacy` that failed while the old leader still worked. Only its messages are on record.

@@ -58,7 +58,7 @@ pub fn scenario_of(cluster: &str) -> Scenario {
     parse_scenario(&format!("---\n{{algorithm: {cluster}}}")).unwrap().scenario
 }
 
-/// Asserts that at least `percent` of the verdicts hold. Set `FIRST_SEED` to try other seeds, and pass `--nocapture` to
+/// Asserts that at least `percent` of the verdicts hold. Set `FIRST_SEED` and `SEEDS` to try other seeds, and pass `--nocapture` to
 /// see each miss as a scenario file.
 #[allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads its first seed, and reports its rate")]
 pub fn assert_holds(percent: usize, seeds: usize, check: impl Fn(&mut Trial) -> Vec<Verdict>) {

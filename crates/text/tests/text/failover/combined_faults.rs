@@ -97,7 +97,7 @@ fn a_node_that_the_ring_skips_begins_new_failovers_that_name_the_cut() {
                 assert!(failovers[1].ended.unwrap().at < 7 * SECOND && failovers.len() > 4, "{context}");
                 for failover in &failovers[2..] {
                     assert!(
-                        [Problem::Unheard, Problem::Unannounced]
+                        [Problem::Unheard, Problem::Unannounced, Problem::Skipped]
                             .map(|it| it(n(to), Silence::Cut))
                             .contains(&failover.cause.problem),
                         "{context}"

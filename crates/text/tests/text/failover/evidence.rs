@@ -276,3 +276,12 @@ fn times_that_count_from_the_first_of_two_faults_say_so() {
     let player = play("lease", "at: 5s, pause: leader; at: 6800ms, crash: leader", 10);
     assert!(latest(&player).outcome.unwrap().ends_with("ms after the pause"));
 }
+
+#[test]
+fn a_lost_request_is_not_blamed_once_a_refusal_shows_that_it_would_not_have_helped() {
+    let script = "at: 1s, pause: 2; at: 1500ms, cut: {from: 4, to: 5}; at: 2s, cut: {from: 3, to: 1, one_way: true};\
+        at: 3s, link: {from: 1, to: 4, loss: 90%}";
+    let player = play("raft, first_leader: 1, settings: {pre_vote: true, check_quorum: true}", script, 4);
+    let text = full_text(&latest(&player));
+    assert!(text.contains("N3 refused N4") && !text.contains("lost election messages"), "{text}");
+}

@@ -109,7 +109,14 @@ fn a_timer_that_a_setting_restarted_is_no_heartbeat() {
 #[test]
 fn a_node_that_never_followed_the_leader_did_not_miss_its_heartbeats() {
     let player = play("bully", "at: 2s, pause: 4; at: 3s, crash: 5; at: 5s, resume: 4", 6);
-    assert_tells(&player, &["resumed N4", "N4 didn't get the last election's result in time"]);
+    assert_tells(&player, &["resumed N4", "N3's election had left out N4"]);
+}
+
+#[test]
+fn an_old_message_begins_a_failover_only_once_it_is_handled() {
+    let player = play("bully", "at: 2s, pause: 4; at: 3s, crash: 5; at: 5s, resume: 4, order: inbox first", 6);
+    assert_tells(&player, &["resumed N4", "N4 acted on an old message"]);
+    assert_eq!(latest(&player).outcome.unwrap(), "N4 took over after 110 ms");
 }
 
 #[test]
@@ -130,7 +137,8 @@ fn a_cut_that_was_healed_just_after_it_stopped_the_announcement_is_named() {
 
 #[test]
 fn details_show_the_lost_messages_of_the_leader_that_the_row_names() {
-    let mut player = play("raft, seed: 1", "at: 2s, cut: {from: 3, to: 4}; at: 2s, isolate: 2", 2);
+    let mut player =
+        play("raft, seed: 1", "at: 2s, cut: {from: 3, to: 4}; at: 2s, isolate: 2; at: 2010ms, timeout_now: 3", 2);
     step_until(&mut player, |sim| sim.accounts().failovers().len() == 3);
     assert_tells(&player, &["N4 didn't hear from N3"]);
     let details = explain(&words(&player), player.sim(), Question::Failover);
