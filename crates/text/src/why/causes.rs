@@ -72,13 +72,14 @@ impl<'a> Explainer<'a> {
     /// Explains a timeout: the event that set the timer, and why no heartbeat arrived in time.
     fn explain_timeout(&mut self, fired: &'a Event) {
         let Some(setter) = self.cause_of(fired) else { return };
-        if is_timer(Some(setter)) {
+        let unheard = self.unheard_leader(fired);
+        if is_timer(Some(setter)) && unheard.is_none() {
             // A periodic timer needs no explanation.
             return;
         }
         let waited = format_duration(fired.at - setter.at);
         self.add_event_with_remark(setter.id, t!("why-timer-started", duration = waited));
-        let Some(leader) = self.awaited_leader(fired) else { return };
+        let Some(leader) = unheard.or_else(|| self.last_followed_leader(fired.process, fired.id)) else { return };
         let mut lost: Option<&Event> = None;
         let mut more_lost = 0;
         for event in self.events_between(setter.id, fired.id) {
@@ -106,15 +107,12 @@ impl<'a> Explainer<'a> {
         self.add_earlier_outage(leader, setter.id);
     }
 
-    /// The leader that a timeout was about. If it deposed one, the account says which, because the node may never have followed it.
-    fn awaited_leader(&self, fired: &Event) -> Option<ProcessId> {
+    /// The healthy leader that this timeout deposed. The node may never have followed it.
+    fn unheard_leader(&self, fired: &Event) -> Option<ProcessId> {
         let mut failovers = self.sim.accounts().failovers().iter();
         let noticed = failovers.find(|it| it.detection.is_some_and(|it| it.mark.event == fired.id));
         let unheard = noticed.filter(|it| matches!(it.cause.problem, Problem::Unheard(..) | Problem::Unannounced(..)));
-        unheard
-            .and_then(|it| it.previous)
-            .filter(|_| !self.sim.has_service())
-            .or_else(|| self.last_followed_leader(fired.process, fired.id))
+        unheard?.previous.filter(|_| !self.sim.has_service())
     }
 
     /// Adds the first message from `leader` that a connection held back while the timer ran, and the cut behind that.

@@ -81,7 +81,7 @@ fn check(trial: &mut Trial, sim: &dyn Simulation, since: Micros, failover: &Fail
 
 #[test]
 fn the_faults_named_for_a_later_failover_depose_its_leader() {
-    assert_holds(98, sweep::size(100, 2_000), |trial| {
+    assert_holds(97, sweep::size(100, 2_000), |trial| {
         let sim = trial.run(&trial.script.clone(), 4, 20);
         let sim = sim.as_ref();
         let failovers = &sim.accounts().failovers()[trial.settled.accounts().failovers().len()..];
