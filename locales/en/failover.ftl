@@ -166,7 +166,7 @@ failover-means-first-timeout = Its timer ran out while it had no leader.
 failover-means-timeout =
     { $has_connection ->
         [true] The connection stayed open but silent, until its timer ran out.
-       *[false] Its timer ran out before another heartbeat arrived.
+       *[false] Its timer ran out before it saw another heartbeat.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
@@ -228,7 +228,7 @@ failover-awaits-silence = { $leader }'s last messages are still on their way to 
 failover-attempts-failed = { $count } attempts failed
 failover-failed-to-win = { $node } failed to win { $term }
 failover-never-took-over = { $node } was chosen, but never took over
-failover-led-briefly = { $node } led only briefly
+failover-led-briefly = { $node }'s win didn't last
 failover-election-restarted = The election had to start again
 failover-blocked = Blocked for { $time }
 failover-blocked-until =

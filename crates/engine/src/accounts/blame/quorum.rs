@@ -42,10 +42,7 @@ fn since_election<'a>(now: Moment<'a>, leader: ProcessId, first: &'a Reaction) -
     if first.node != leader || first.mark.at >= elected_at {
         return Some(first);
     }
-    let involved: NodeSet = trail(now.sim, now.step.process?, elected_at).iter().map(|it| it.node).collect();
-    let mut reactions =
-        now.sim.journal().reactions().filter(|it| it.mark.at > elected_at && involved.contains(it.node));
-    reactions.find(|it| it.suspicion.is_some_and(|it| it.means.timeout().is_some()))
+    trail(now.sim, now.step.process?, elected_at).pop().filter(|it| it.mark.at > elected_at)
 }
 
 /// Whether a pending order explains this `suspicion`: the leader told the node to campaign, or gave up by itself. A leader

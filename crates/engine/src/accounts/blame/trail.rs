@@ -11,7 +11,32 @@ pub fn reaction_before(sim: &dyn Simulation, node: ProcessId, mark: Mark) -> Opt
 }
 
 /// The suspicions that led to the current step. The last is that of the node that acted of its own accord.
+///
+/// A node can be left over from the election that the leader won at the time `since`. Its next timeout then begins the trail.
 pub fn trail(sim: &dyn Simulation, node: ProcessId, since: Micros) -> Vec<&Reaction> {
+    let mut trail = follow_prompts(sim, node, since);
+    if trail.last().is_some_and(|it| it.mark.at > since) {
+        return trail;
+    }
+    let mut sent = Mark::now(sim);
+    for (index, link) in trail.iter().enumerate() {
+        let mut later =
+            sim.journal().reactions().filter(|it| it.node == link.node && link.mark < it.mark && it.mark <= sent);
+        if let Some(timeout) = later.find(|it| it.mark.at > since && is_timeout(it)) {
+            trail.truncate(index);
+            trail.push(timeout);
+            break;
+        }
+        sent = link.prompt.map_or(sent, |(_, mark)| mark);
+    }
+    trail
+}
+
+fn is_timeout(reaction: &Reaction) -> bool {
+    !reaction.is_resend && reaction.suspicion.is_some_and(|it| it.means.timeout().is_some())
+}
+
+fn follow_prompts(sim: &dyn Simulation, node: ProcessId, since: Micros) -> Vec<&Reaction> {
     let suspicion_of = |node, by| {
         let mut reaction = sim.journal().first_suspicion(node, by, since)?;
         while reaction.is_resend {

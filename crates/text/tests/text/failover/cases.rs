@@ -201,7 +201,7 @@ fn a_winner_that_a_rival_unseats_at_once_is_a_failed_attempt() {
         &[
             "paused leader N4",
             "N1 noticed",
-            "N1 led only briefly",
+            "N1's win didn't last",
             "N3 won ballot 2·N3. It had the higher ballot (same number, higher ID)",
             "for 534 ms",
         ],

@@ -209,7 +209,7 @@ fn a_candidate_that_a_higher_term_overtook_did_not_split_the_vote() {
 #[test]
 fn a_win_that_a_second_election_undid_is_a_failed_attempt() {
     let player = play("ring", "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3200ms, crash: leader", 8);
-    assert_tells(&player, &["N4 led only briefly", "link between N1 and N2", "unseated it", "N4 won"]);
+    assert_tells(&player, &["N4's win didn't last", "link between N1 and N2", "unseated it", "N4 won"]);
 }
 
 #[test]

@@ -145,3 +145,10 @@ fn details_show_the_lost_messages_of_the_leader_that_the_row_names() {
     let evidence: String = details.sections[1].steps.iter().map(|step| step.text()).collect();
     assert!(evidence.contains("N3 sends") && !evidence.contains("isolated"), "{evidence}");
 }
+
+#[test]
+fn a_node_left_over_from_the_last_election_begins_the_next_with_its_own_timeout() {
+    let player = play("ring", "at: 1s, link: {from: 2, to: 3, latency: 200ms}; at: 2500ms, crash: 4", 5);
+    assert_tells(&player, &["link between N2 and N3", "N3 timed out"]);
+    assert_eq!(player.sim().accounts().failovers()[1].detection.unwrap().mark.at / 1_000, 3_701);
+}
