@@ -294,6 +294,11 @@ impl Kernel {
         self.runtimes[slot].clock.drift_ppm
     }
 
+    /// The simulated time that passes while the clock of the process at index `slot` advances by `duration`.
+    pub(in crate::sim) fn simulated_duration(&self, slot: usize, duration: Micros) -> Micros {
+        self.runtimes[slot].clock.simulated_duration(duration)
+    }
+
     /// Starts a timer. `duration` is measured on the process's local clock.
     #[inline]
     pub(crate) fn set_timer(&mut self, slot: usize, timer: u8, duration: Micros) {

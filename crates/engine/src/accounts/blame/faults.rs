@@ -32,6 +32,14 @@ impl Faults {
         self.0.binary_search_by_key(&fault.mark, |known| known.mark).is_ok()
     }
 
+    pub(super) fn is_subset(&self, other: &Faults) -> bool {
+        self.0.iter().all(|fault| other.contains(fault))
+    }
+
+    pub(super) fn intersects(&self, other: &Faults) -> bool {
+        self.0.iter().any(|fault| other.contains(fault))
+    }
+
     pub fn merge(&mut self, other: &Faults) {
         other.0.iter().for_each(|fault| self.add(fault));
     }

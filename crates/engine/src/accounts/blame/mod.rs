@@ -67,7 +67,7 @@ pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, pro
 /// first, or if another leader had failed, the earlier failure did no lasting harm. Otherwise, it began the silence.
 pub(super) fn revise(now: Moment, failover: &mut Failover, leader: ProcessId, cause: Cause) {
     let Some(last_fault) = cause.faults.all().last() else { return };
-    if !failover.is_recovery() || cause.faults.without(&failover.cause.faults) != cause.faults {
+    if !failover.is_recovery() || cause.faults.intersects(&failover.cause.faults) {
         return;
     }
     if last_fault.mark < failover.began || failover.previous != Some(leader) {

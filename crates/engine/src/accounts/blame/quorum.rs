@@ -67,8 +67,7 @@ fn first_to_notice(
         let reaction =
             own_suspicion(sim, node, leader).filter(|it| it.mark.at >= last_fault && it.old_leader == Some(leader))?;
         let suspicion = reaction.suspicion.filter(|it| own.is_none_or(|own| it.mark < own.mark))?;
-        let other =
-            explain_suspicion(now, leader, reaction).filter(|it| it.faults.without(&cause.faults).is_empty())?;
+        let other = explain_suspicion(now, leader, reaction).filter(|it| it.faults.is_subset(&cause.faults))?;
         (sim.facts().takes_part(node) && deposes_alone(now, leader, suspicion)).then_some((suspicion, other.problem))
     };
     sim.topology().nodes().filter_map(challenge).min_by_key(|(it, _)| it.mark).or(own.map(|it| (it, cause.problem)))
@@ -136,7 +135,7 @@ fn deserted(now: Moment, leader: ProcessId, one: Cause) -> Cause {
     let faults = break_quorum(now, leader, &silences);
     match example(&silences, &faults) {
         _ if faults.is_empty() => one,
-        Some((node, silence)) if one.problem == Problem::Displaced || !one.faults.without(&faults).is_empty() => {
+        Some((node, silence)) if one.problem == Problem::Displaced || !one.faults.is_subset(&faults) => {
             Cause { problem: Problem::Unheard(node, silence), faults }
         }
         _ => Cause { faults, ..one },
@@ -150,14 +149,13 @@ fn of_peers(now: Moment, leader: ProcessId, blame: impl Fn(ProcessId) -> Option<
 /// One voter's silence to illustrate the named `faults`. A crash or a cut needs no illustration, so it comes last.
 fn example(silences: &[(ProcessId, Blame)], faults: &Faults) -> Option<(ProcessId, Silence)> {
     let is_obvious = |it: &Blame| matches!(it.silence, Silence::Stopped(_) | Silence::Cut);
-    let (node, blame) =
-        silences.iter().min_by_key(|(_, it)| (!it.faults.without(faults).is_empty(), is_obvious(it)))?;
+    let (node, blame) = silences.iter().min_by_key(|(_, it)| (!it.faults.is_subset(faults), is_obvious(it)))?;
     Some((*node, blame.silence))
 }
 
 /// The faults that leave `leader` without a quorum:
 ///
-/// 1. one fault that suffices for every silent voter, as `Blame::together` finds it, unless an action has just cost the quorum,
+/// 1. the one fault that `Blame::together` finds behind all silent voters, unless an action has just cost the quorum,
 /// 2. or else those that are needed, if a voter is lost once it is disconnected, has left or has one of the `silences` for certain,
 /// 3. or else, because chance had a part, all that silenced a voter, and the action that has just cost the quorum.
 fn break_quorum(now: Moment, leader: ProcessId, silences: &[(ProcessId, Blame)]) -> Faults {

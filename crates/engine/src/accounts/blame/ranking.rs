@@ -89,9 +89,16 @@ pub fn deposed(now: Moment, leader: ProcessId) -> (Cause, Option<Detection>) {
             trail.iter().rfind(|it| it.mark.at > tenure_start(sim, leader)).and_then(|it| it.suspicion)
         }
         Problem::Handover => Some(Detection { means: Means::Ordered, ..suspicion }),
-        _ => Some(suspicion),
+        _ => repeated_suspicion(now, suspicion, &cause).or(Some(suspicion)),
     };
     (cause, detection)
+}
+
+/// A node can call elections in vain until another fault completes the `cause`. Its `first` suspicion then gives way to
+/// the one that began the deciding election.
+fn repeated_suspicion(now: Moment, first: Detection, cause: &Cause) -> Option<Detection> {
+    let last_fault = cause.faults.all().last().map(|it| it.mark).filter(|&mark| mark > first.mark)?;
+    trail(now.sim, now.step.process?, last_fault.at).last()?.suspicion.filter(|it| it.mark > last_fault)
 }
 
 /// Why the last node of the `trail` started the election. The first of these that has any evidence is the cause:

@@ -49,7 +49,7 @@ pub fn deposed(now: Moment, leader: ProcessId, detection: Option<Detection>) -> 
         (Means::SteppedDown(_), Some(Blame { silence, faults, .. })) => {
             Cause { problem: Problem::Unanswered(silence), faults }
         }
-        (_, None) => ordered_or(Problem::Unheard(detection.process, wait.without_clues().silence)),
+        (_, None) => ordered_or(Problem::Unheard(detection.process, wait.unexplained().silence)),
         (_, Some(Blame { silence, faults, .. })) => {
             Cause { problem: Problem::Unheard(detection.process, silence), faults }
         }

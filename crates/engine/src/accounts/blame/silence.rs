@@ -1,11 +1,11 @@
 //! Blames a timeout on the faults that kept the awaited messages away.
 //!
-//! Only the two processes and the links between them count. What one fault did to them during the wait is a [`Clue`].
+//! Only the two processes and the links between them count. What one fault did to them during the wait is a [`Contribution`].
 //!
-//! 1. A clue is ignored if it cost at most a tenth of the wait, or of the protocol's timeout if that is shorter.
-//! 2. If some clues would have caused the timeout on their own, only one of those is named: one from before the timeout,
+//! 1. A contribution is ignored if it cost at most a tenth of the wait, or of the protocol's timeout if that is shorter.
+//! 2. If some contributions would have caused the timeout on their own, only one of those is named: one from before the timeout,
 //!    then the costliest up to a whole timeout, then one that still lasts, then the earliest.
-//! 3. Otherwise, all clues are named. The evidence can't tell which of them were needed.
+//! 3. Otherwise, all contributions are named. The evidence can't tell which of them were needed.
 
 use super::{Faults, tenure_start};
 use crate::accounts::failover::Silence;
@@ -44,7 +44,7 @@ pub struct Blame {
 impl Blame {
     /// Whether these `faults` include all that it names, or another one that suffices.
     pub fn follows_from(&self, faults: &Faults) -> bool {
-        self.faults.without(faults).is_empty() || self.sufficient.all().iter().any(|it| faults.contains(it))
+        self.faults.is_subset(faults) || self.sufficient.intersects(faults)
     }
 
     /// For a message that crosses several links, any of which can stop it. The first certain blame stands alone.
@@ -54,8 +54,8 @@ impl Blame {
     }
 
     /// Names the faults of all `parts`, unless one fault would have caused them all. A setting of the whole cluster,
-    /// such as its latency, counts as that fault if it suffices for any part. The last part whose faults are
-    /// named gives the `silence`.
+    /// such as its latency, counts as that fault if it suffices for any part. Of several such faults, the latest that a
+    /// part names is chosen. The last part whose faults are named gives the `silence`.
     pub fn together(parts: &[Blame]) -> Option<Blame> {
         let candidates = Faults::of(parts.iter().flat_map(|it| it.sufficient.all()));
         let sufficient = candidates.filter(|fault| {
@@ -66,7 +66,7 @@ impl Blame {
         if let Some(common) = sufficient.all().iter().max_by_key(|it| faults.contains(it)) {
             faults = Faults::of([common]);
         }
-        let silence = parts.iter().max_by_key(|it| it.faults.without(&faults).is_empty())?.silence;
+        let silence = parts.iter().max_by_key(|it| it.faults.is_subset(&faults))?.silence;
         Some(Blame { silence, faults, is_certain: parts.iter().all(|it| it.is_certain), sufficient })
     }
 }
@@ -80,7 +80,7 @@ enum Awaited {
     Vote,
 }
 
-struct Clue<'a> {
+struct Contribution<'a> {
     fault: &'a Culprit,
     silence: Silence,
     /// How much of the wait it took.
@@ -111,12 +111,12 @@ impl<'a> Wait<'a> {
 
     /// What kept the heartbeats of `sender` away. A connection, as in Zab or over TCP, needs both directions.
     pub fn for_heartbeats(self, sender: ProcessId) -> Option<Blame> {
-        self.choose(self.clues(sender, Awaited::Heartbeat))
+        self.choose(self.contributions(sender, Awaited::Heartbeat))
     }
 
     /// The same for a `sender` that needs the answer to each message before it sends the next.
     pub fn for_renewals(self, sender: ProcessId) -> Option<Blame> {
-        self.choose(self.clues(sender, Awaited::Renewal))
+        self.choose(self.contributions(sender, Awaited::Renewal))
     }
 
     /// What kept `peer` from answering.
@@ -131,18 +131,21 @@ impl<'a> Wait<'a> {
 
     /// An answer doesn't wait for its sender's clock.
     fn for_answers(self, peer: ProcessId, awaited: Awaited) -> Option<Blame> {
-        let mut clues = self.clues(peer, awaited);
-        clues.retain(|clue| clue.silence != Silence::Clock(peer));
+        let mut contributions = self.contributions(peer, awaited);
+        contributions.retain(|contribution| contribution.silence != Silence::Clock(peer));
         // A fast clock or a shorter timeout suffices only if the wait was shorter than a normal round trip.
-        for clue in clues.iter_mut().filter(|clue| matches!(clue.silence, Silence::Clock(_) | Silence::Late)) {
-            clue.suffices = self.length() < 2 * self.sim.kernel().usual_latency;
+        for contribution in contributions
+            .iter_mut()
+            .filter(|contribution| matches!(contribution.silence, Silence::Clock(_) | Silence::Late))
+        {
+            contribution.suffices = self.length() < 2 * self.sim.kernel().usual_latency;
         }
-        self.choose(clues)
+        self.choose(contributions)
     }
 
-    /// For a timeout that no clue explains. It was too short if a healthy network can take as long, or if no fault was
-    /// ever injected.
-    pub fn without_clues(self) -> Blame {
+    /// For a timeout that no contribution explains. It was too short if a healthy network can take as long, or if no fault was
+    /// injected after the start.
+    pub fn unexplained(self) -> Blame {
         let rules = self.sim.failover_rules();
         let usual_gap = rules.heartbeat + 2 * self.sim.kernel().usual_latency;
         let is_too_short = rules.timeout <= usual_gap || self.sim.facts().last_fault_at() == 0;
@@ -153,25 +156,36 @@ impl<'a> Wait<'a> {
         self.sim.now() - self.since
     }
 
-    fn choose(self, mut clues: Vec<Clue>) -> Option<Blame> {
+    fn choose(self, mut contributions: Vec<Contribution>) -> Option<Blame> {
         let length = self.length().min(self.sim.failover_rules().timeout);
-        clues.retain(|clue| clue.cost > length / 10);
-        let best = clues.iter().max_by_key(|clue| {
-            let injected = clue.fault.as_ref().map(|it| it.mark);
+        contributions.retain(|contribution| contribution.cost > length / 10);
+        let best = contributions.iter().max_by_key(|contribution| {
+            let injected = contribution.fault.as_ref().map(|it| it.mark);
             let is_prior = injected.is_none_or(|it| it.at <= self.timed_out_at);
-            (clue.suffices, is_prior, clue.cost.min(length), !clue.is_repaired, Reverse(injected))
+            (
+                contribution.suffices,
+                is_prior,
+                contribution.cost.min(length),
+                !contribution.is_repaired,
+                Reverse(injected),
+            )
         })?;
-        let is_named = |clue: &&Clue| !best.suffices || clue.fault == best.fault;
+        let is_named = |contribution: &&Contribution| !best.suffices || contribution.fault == best.fault;
         Some(Blame {
             silence: best.silence,
-            faults: Faults::of(clues.iter().filter(is_named).flat_map(|clue| clue.fault)),
+            faults: Faults::of(contributions.iter().filter(is_named).flat_map(|contribution| contribution.fault)),
             is_certain: best.suffices,
-            sufficient: Faults::of(clues.iter().filter(|clue| clue.suffices).flat_map(|clue| clue.fault)),
+            sufficient: Faults::of(
+                contributions
+                    .iter()
+                    .filter(|contribution| contribution.suffices)
+                    .flat_map(|contribution| contribution.fault),
+            ),
         })
     }
 
-    /// One clue for each effect that a fault has had, on either process or on the way from `peer`.
-    fn clues(self, peer: ProcessId, awaited: Awaited) -> Vec<Clue<'a>> {
+    /// One contribution for each effect that a fault has had, on either process or on the way from `peer`.
+    fn contributions(self, peer: ProcessId, awaited: Awaited) -> Vec<Contribution<'a>> {
         let is_reply = matches!(awaited, Awaited::Reply | Awaited::Vote);
         let is_two_way = awaited != Awaited::Heartbeat || self.sim.uses_connections();
         let links = [(peer, peer), (self.waiter, self.waiter), (peer, self.waiter), (self.waiter, peer)];
@@ -191,30 +205,40 @@ impl<'a> Wait<'a> {
         let impaired = links.iter().flat_map(|&(from, to)| {
             journal.impairments(from, to).iter().filter_map(move |it| self.judge_impairment(from, it, is_reply))
         });
-        let mut clues: Vec<Clue> = Vec::new();
-        for clue in lost.iter().map(|it| self.judge_loss(it, missed)).chain(impaired) {
-            match clues.iter_mut().find(|it| (it.fault, it.silence) == (clue.fault, clue.silence)) {
+        let mut contributions: Vec<Contribution> = Vec::new();
+        for contribution in lost.iter().map(|it| self.judge_loss(it, missed)).chain(impaired) {
+            match contributions
+                .iter_mut()
+                .find(|it| (it.fault, it.silence) == (contribution.fault, contribution.silence))
+            {
                 Some(known) => {
-                    known.cost += clue.cost;
-                    known.suffices |= clue.suffices;
+                    known.cost += contribution.cost;
+                    known.suffices |= contribution.suffices;
                 }
-                None => clues.push(clue),
+                None => contributions.push(contribution),
             }
         }
-        clues
+        contributions
     }
 
     /// A lost message costs the time until the next heartbeat, but on a connection it also closes that connection.
     /// `count` messages were lost that would have come in time.
-    fn judge_loss(self, Loss { flight, fault, rate }: &'a Loss, count: usize) -> Clue<'a> {
+    fn judge_loss(self, Loss { flight, fault, rate }: &'a Loss, count: usize) -> Contribution<'a> {
         let closes = flight.transport == Transport::Connection && self.sim.uses_connections();
         let length = self.length();
         let cost = if closes { length } else { self.sim.failover_rules().heartbeat.min(length / count as u64) };
-        Clue { fault, silence: Silence::Lost(count), cost, suffices: closes || *rate >= HEAVY_LOSS, is_repaired: false }
+        let lasted = fault.as_ref().and_then(|it| Some(self.sim.journal().reversal_of(it)?.mark.at - it.mark.at));
+        let suffices = closes || *rate >= HEAVY_LOSS && lasted.is_none_or(|it| it >= self.sim.failover_rules().timeout);
+        Contribution { fault, silence: Silence::Lost(count), cost, suffices, is_repaired: lasted.is_some() }
     }
 
     /// Judges an impairment of `process`, or of its link to the other one. `None` if it can't have contributed.
-    fn judge_impairment(self, process: ProcessId, impairment: &'a Impairment, is_reply: bool) -> Option<Clue<'a>> {
+    fn judge_impairment(
+        self,
+        process: ProcessId,
+        impairment: &'a Impairment,
+        is_reply: bool,
+    ) -> Option<Contribution<'a>> {
         let Impairment { effect, ref fault, began, until, delay, .. } = *impairment;
         let sim = self.sim;
         let rules = sim.failover_rules();
@@ -253,7 +277,7 @@ impl<'a> Wait<'a> {
             }
             Effect::Drift(_) => return None,
         };
-        Some(Clue { fault, silence, cost, suffices, is_repaired: until <= sim.now() })
+        Some(Contribution { fault, silence, cost, suffices, is_repaired: until <= sim.now() })
     }
 
     /// How long the wait would have been with a true clock and the original settings.

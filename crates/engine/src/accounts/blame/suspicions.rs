@@ -56,7 +56,7 @@ pub fn explain_suspicion(now: Moment, leader: ProcessId, first: &Reaction) -> Op
                     if means.timeout().is_some()
                         && (first.old_leader == Some(leader) || sim.facts().last_fault_at() == 0) =>
                 {
-                    wait.without_clues()
+                    wait.unexplained()
                 }
                 (None, _) => return None,
             };

@@ -77,8 +77,8 @@ impl Detection {
             return Some(timer_set);
         }
         // A service sets its timer again for whatever is left of a session.
-        let rate = 1_000_000u64.saturating_add_signed(sim.kernel().drift(sim.topology().slot(self.process)).into());
-        let at = self.mark.at.saturating_sub(timeout * 1_000_000 / rate.max(1));
+        let at =
+            self.mark.at.saturating_sub(sim.kernel().simulated_duration(sim.topology().slot(self.process), timeout));
         (!sim.failover_rules().expires_on_ticks).then_some(Mark { at, ..timer_set })
     }
 }
