@@ -111,8 +111,8 @@ failover-problem-rival =
 failover-problem-former-rival = { $rival } führte nicht mehr, aber seine alten Nachrichten erreichten { $leader } noch.
 failover-problem-handover = Nichts fiel aus: Es war eine geplante Übergabe.
 failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung von { $leader }.
-failover-problem-forced = { $leader } war gesund, aber das löste eine Wahl aus.
-failover-problem-joined = { $leader } war gesund, aber { $node } forderte ihn heraus.
+failover-problem-forced = { $leader } lief noch, aber das löste eine Wahl aus.
+failover-problem-joined = { $leader } lief noch, aber { $node } forderte ihn heraus.
 failover-problem-returned = { $node } hatte inzwischen einen Timeout und forderte { $leader } nach der Rückkehr heraus.
 failover-problem-unheard =
     { $has_closed ->
@@ -124,12 +124,12 @@ failover-problem-unanswered =
         [queue] { $leader } verlor den Kontakt zu ZooKeeper
        *[other] { $leader } bekam nicht rechtzeitig Antwort
     }
-failover-problem-not-preferred = { $leader } war gesund, aber nicht der bevorzugte Leader.
+failover-problem-not-preferred = { $leader } lief noch, war aber nicht der bevorzugte Leader.
 failover-problem-unknown = { $leader } lief zu dieser Zeit und war verbunden.
 failover-problem-outdated = { $node } reagierte auf eine alte Nachricht, die aufgehalten worden war.
 failover-problem-unannounced = { $node } erhielt das Ergebnis der letzten Wahl nicht rechtzeitig
 failover-problem-removed = { $node } erfuhr nie von seiner Entfernung und lief ohne Heartbeats in einen Timeout.
-failover-problem-skipped = Die Wahl von { $leader } hatte { $node } übergangen
+failover-problem-skipped = Die Wahl von { $leader } war ohne { $node } zu Ende gegangen
 failover-later = { $time } später
 failover-gave-up =
     { $service ->
@@ -197,6 +197,7 @@ failover-countdown =
         [true] kam { $time } vor
        *[false] erreichte { $node } erst { $time } nach
     } { $origin }.
+failover-missed-earlier = { $node } hatte schon vorher Nachrichten von { $leader } verpasst
 failover-countdown-skewed =
     der Countdown endete { $is_fast ->
         [true] zu früh
@@ -288,7 +289,7 @@ failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
 failover-defeat-unseated =
     { $has_terms ->
         [true] { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
-       *[false] { $node } gewann, aber ein Knoten, der davon nichts wusste, setzte ihn ab
+       *[false] { $node } gewann, wurde aber abgesetzt, bevor sich der Cluster stabilisiert hatte
     }
 failover-defeat-no-quorum =
     { $nodes } { $count ->

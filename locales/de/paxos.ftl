@@ -193,7 +193,7 @@ paxos-doubt-late_heartbeat = "window" ist nicht länger als "heartbeat". Die Fol
 ## Reasons. These clauses follow a colon or stand alone as sentences; "it" is the node.
 
 paxos-reason-promised_a_higher_ballot = er hat einen höheren Ballot zugesagt
-paxos-reason-lease_granted = die Lease des bisherigen Leaders gilt möglicherweise noch
+paxos-reason-lease_granted = die Lease eines Leaders gilt möglicherweise noch
 paxos-reason-not_preparing = er ist nicht in der Prepare-Phase
 paxos-reason-promises_another_ballot = das Promise gilt für einen anderen Ballot
 paxos-reason-counted_already = die Antwort dieses Knotens wurde bereits gezählt

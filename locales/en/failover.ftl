@@ -111,8 +111,8 @@ failover-problem-rival =
 failover-problem-former-rival = { $rival } had stopped leading, but its old messages still reached { $leader }.
 failover-problem-handover = Nothing failed: this was a planned handover.
 failover-problem-reconfigured = The new membership interrupted { $leader }'s leadership.
-failover-problem-forced = { $leader } was healthy, but that started an election.
-failover-problem-joined = { $leader } was healthy, but { $node } challenged it.
+failover-problem-forced = { $leader } was still running, but that started an election.
+failover-problem-joined = { $leader } was still running, but { $node } challenged it.
 failover-problem-returned = { $node } had timed out meanwhile, and came back to challenge { $leader }.
 failover-problem-unheard =
     { $has_closed ->
@@ -124,12 +124,12 @@ failover-problem-unanswered =
         [queue] { $leader } lost contact with ZooKeeper
        *[other] { $leader } got no answer in time
     }
-failover-problem-not-preferred = { $leader } was healthy, but wasn't the preferred leader.
+failover-problem-not-preferred = { $leader } was still running, but wasn't the preferred leader.
 failover-problem-unknown = { $leader } was running and connected at the time.
 failover-problem-outdated = { $node } acted on an old message that had been held up.
 failover-problem-unannounced = { $node } didn't get the last election's result in time
 failover-problem-removed = { $node } never learned of its removal, and timed out without heartbeats.
-failover-problem-skipped = { $leader }'s election had left out { $node }
+failover-problem-skipped = { $leader }'s election had ended without { $node }
 failover-later = { $time } later
 failover-gave-up =
     { $service ->
@@ -197,6 +197,7 @@ failover-countdown =
         [true] was seen { $time } before
        *[false] reached { $node } { $time } after
     } { $origin }.
+failover-missed-earlier = { $node } had already missed messages from { $leader }
 failover-countdown-skewed =
     the countdown ended { $is_fast ->
         [true] early
@@ -288,7 +289,7 @@ failover-defeat-unfinished = { $node } gave up waiting for the election to finis
 failover-defeat-unseated =
     { $has_terms ->
         [true] { $node } won, but a rival's higher { $term_word } unseated it
-       *[false] { $node } won, but a node that hadn't heard of that unseated it
+       *[false] { $node } won, but was unseated before the cluster had settled
     }
 failover-defeat-no-quorum =
     { $nodes } could { $count ->

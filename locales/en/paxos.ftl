@@ -193,7 +193,7 @@ paxos-doubt-late_heartbeat = "window" is not longer than "heartbeat", so followe
 ## Reasons. These clauses follow a colon or stand alone as sentences; "it" is the node.
 
 paxos-reason-promised_a_higher_ballot = it has promised a higher ballot
-paxos-reason-lease_granted = the previous leader's lease may not have expired yet
+paxos-reason-lease_granted = a leader's lease may not have expired yet
 paxos-reason-not_preparing = it is not in the Prepare phase
 paxos-reason-promises_another_ballot = the Promise is for a different ballot
 paxos-reason-counted_already = the sender's reply has already been counted

@@ -56,6 +56,10 @@ impl Announcer {
     pub fn clear(&self) {
         self.queue.update_value(Vec::clear);
         self.polite.set(String::new());
+        self.clear_alerts();
+    }
+
+    pub fn clear_alerts(&self) {
         self.assertive.set(String::new());
     }
 

@@ -5,6 +5,7 @@ use crate::formatting::format_node_set;
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::accounts::failover::{Mark, Means, Problem, Silence};
+use conclave_engine::sim::Fault;
 
 impl Teller<'_> {
     pub(super) fn cause(&self) -> Row {
@@ -49,6 +50,8 @@ impl Teller<'_> {
                 .detection
                 .is_some_and(|it| it.process == process && matches!(it.means, Means::ConnectionClosed(_)))
         };
+        let is_forced =
+            self.failover.cause.faults.all().iter().any(|it| matches!(it.action.fault, Fault::TimeoutNow(_)));
         match self.failover.cause.problem {
             Problem::Startup => t!("failover-problem-startup").into(),
             Problem::Crashed | Problem::Paused => t!("failover-problem-stopped", service, leader),
@@ -60,9 +63,9 @@ impl Teller<'_> {
                 t!("failover-problem-rival", leader, rival, is_repair = self.failover.counts_from_fault())
             }
             Problem::FormerRival(rival) => t!("failover-problem-former-rival", leader, rival),
-            Problem::Handover => t!("failover-problem-handover").into(),
+            Problem::Handover if !is_forced => t!("failover-problem-handover").into(),
             Problem::Reconfigured => t!("failover-problem-reconfigured", leader),
-            Problem::Forced(_) => t!("failover-problem-forced", leader),
+            Problem::Forced(_) | Problem::Handover => t!("failover-problem-forced", leader),
             Problem::Joined(node) => t!("failover-problem-joined", leader, node),
             Problem::Returned(node) => t!("failover-problem-returned", leader, node),
             Problem::Unheard(process, silence) => with_reason(

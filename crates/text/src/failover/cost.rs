@@ -58,6 +58,7 @@ impl Teller<'_> {
             None => t!("failover-cost-discarded", node = entries.node, count = entries.count),
         }));
         facts.extend(self.describe_old_leader(&cost));
+        facts.extend(self.describe_skew(&self.failover.countdown.deadline_skewed_by));
         if self.sim.facts().last_fault_at() <= mark.at {
             facts.extend(describe_write_latency(self.sim));
         }

@@ -5,7 +5,7 @@ use crate::formatting::{format_duration, format_instant, printed_span};
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
 use crate::t;
-use conclave_engine::accounts::failover::{Detection, Failover, Means};
+use conclave_engine::accounts::failover::{Detection, Failover, Faults, Means};
 use conclave_engine::sim::Fault;
 
 impl Teller<'_> {
@@ -42,11 +42,23 @@ impl Teller<'_> {
             Some(detection.mark),
             sentence_case(&title),
             vec![
+                self.describe_head_start(detection).unwrap_or_default(),
                 self.describe_countdown(detection).unwrap_or_default(),
                 self.describe_means(detection),
-                self.describe_skew(detection).unwrap_or_default(),
+                detection
+                    .means
+                    .timeout()
+                    .and(self.describe_skew(&self.failover.countdown.skewed_by))
+                    .unwrap_or_default(),
             ],
         ))
+    }
+
+    fn describe_head_start(&self, detection: Detection) -> Option<String> {
+        detection.means.timeout()?;
+        let faults = self.name_later_faults(&self.failover.hastened_by)?;
+        let clause = t!("failover-missed-earlier", node = detection.process, leader = self.old_leader());
+        Some(t!("failover-result-of", faults, clause))
     }
 
     /// Accounts for the difference between the timeout and the wait.
@@ -68,9 +80,7 @@ impl Teller<'_> {
             .then(|| t!("failover-countdown", service = self.service, is_earlier, origin, node, time))
     }
 
-    fn describe_skew(&self, detection: Detection) -> Option<String> {
-        detection.means.timeout()?;
-        let drifts = &self.failover.countdown.skewed_by;
+    pub(super) fn describe_skew(&self, drifts: &Faults) -> Option<String> {
         let is_fast = matches!(drifts.all().last()?.action.fault, Fault::Drift(_, 1..));
         let faults = self.name_later_faults(drifts)?;
         Some(t!("failover-result-of", faults, clause = t!("failover-countdown-skewed", is_fast)))
@@ -90,6 +100,7 @@ impl Teller<'_> {
             Means::LowerRival(rival) => t!("failover-means-challenged", rival),
             Means::Started => t!("failover-means-started").into(),
             Means::AlreadyElecting => t!("failover-means-electing").into(),
+            Means::Ordered if let Some(order) = self.name_later_faults(&self.failover.hastened_by) => order + ".",
             Means::Ordered => t!("failover-means-ordered").into(),
             Means::SteppedDown(cause) => {
                 t!("failover-means-stepped-down", reason = describe_cause(self.words, self.sim, cause))

@@ -39,7 +39,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
         PhaseKind::Detection if has_timeout => "timeout",
         PhaseKind::Detection if failover.previous.is_none() => "startup",
         PhaseKind::Poll if matches!(sim.service_record(), Some(CoordinationState::Queue { .. })) => "tick",
-        PhaseKind::StillLeading if matches!(failover.cause.problem, Problem::Crashed | Problem::Paused) => "led",
+        PhaseKind::StillLeading if has_other_leaders(sim, failover) => "led",
         PhaseKind::Unanswered(_) if sim.replication().is_some() && failover.waits.iter().any(|it| it.kind == kind) => {
             "status"
         }
@@ -50,4 +50,12 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
     };
     let nodes = if let PhaseKind::Unanswered(nodes) = kind { format_node_set(nodes) } else { String::new() };
     with_names(sim, t!("failover-phase", phase, nodes))
+}
+
+/// Whether the leader that worked during a failover can be another one than the lost leader in its old tenure.
+fn has_other_leaders(sim: &dyn Simulation, failover: &Failover) -> bool {
+    let tenures = sim.facts().tenures();
+    let next = tenures.get(tenures.partition_point(|it| it.from <= failover.began.at));
+    matches!(failover.cause.problem, Problem::Crashed | Problem::Paused)
+        || next.is_some_and(|it| failover.win.as_ref().is_none_or(|win| it.from < win.mark.at))
 }

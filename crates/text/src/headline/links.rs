@@ -12,9 +12,10 @@ pub fn describe_cuts(sim: &dyn Simulation) -> Option<String> {
         return None;
     }
     let pairs = topology.all().flat_map(|a| topology.all().filter(move |&b| a < b).map(move |b| (a, b)));
-    let mut cuts: Vec<_> = pairs.filter(|&(a, b)| !network.is_linked(a, b)).collect();
+    let is_drawn = |process| process != ProcessId::Store || sim.has_workload();
+    let mut cuts: Vec<_> = pairs.filter(|&(a, b)| is_drawn(a) && is_drawn(b) && !network.is_linked(a, b)).collect();
+    let &(a, b) = cuts.first()?;
     if network.cut_count == 0 {
-        let &(a, b) = cuts.first()?;
         return Some(t!("headline-links-backing-off", count = cuts.len(), a, b));
     }
     cuts.retain(|&(a, b)| !network.is_intact(a, b));

@@ -10,7 +10,7 @@ use conclave_engine::sim::{
     Value,
 };
 use conclave_text::Words;
-use conclave_text::headline::{Headline, Severity, cluster_notes, headline};
+use conclave_text::headline::{Headline, Severity, cluster_notes, describe_cuts, headline};
 
 fn raft(nodes: u8) -> Box<dyn Simulation> {
     let algorithm = Algorithm::by_id("raft").expect("Raft is built in");
@@ -346,4 +346,13 @@ fn names_the_node_that_is_installing_a_snapshot() {
         raft_headline(play_builtin("raft-slow-snapshot", at).sim()).details.contains("N5 is installing a snapshot.")
     };
     assert_eq!((is_installing(2_900), is_installing(3_300)), (false, true));
+}
+
+#[test]
+fn cut_links_are_counted_without_a_store_that_is_not_drawn() {
+    let mut sim = raft(5);
+    let leader = wait_for_leader(sim.as_mut());
+    sim.inject(Initiator::User, &Fault::Isolate(Target::Process(leader)));
+    sim.run_until(sim.now() + MILLISECOND);
+    assert_eq!(describe_cuts(sim.as_ref()).unwrap(), "4 links are cut.");
 }

@@ -7,6 +7,7 @@ mod failover {
     mod evidence;
     mod helpers;
     mod later_failovers;
+    mod pace;
     mod replay;
     mod services;
     mod tcp;

@@ -129,6 +129,9 @@ impl Session {
             }
         }
         state.signals.publish_panels(&run, &update);
+        if update.replaces_run {
+            state.announcer.clear_alerts();
+        }
         for outcome in update.outcomes {
             match outcome {
                 Outcome::Notice(text) => self.show_notice(text),

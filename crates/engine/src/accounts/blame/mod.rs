@@ -6,12 +6,18 @@
 //!    (`suspicions`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
 //!    After an earlier failover, a node may also have been left out of its election (`skips`), or have acted on an old
 //!    message (`trail`).
-//! 3. The strategies can amend that cause with another failure of the leader ([`amend`]), an earlier fault that sped up the
-//!    detection ([`head_start`]), a change of the voters (`quorum::reconfiguration` and `removal`), timeouts forced at the same instant
-//!    (`orders::forced_at`), and the repair of a service (`service::dismissed_after_repair`). They [`revise`] it
-//!    if the leader recovers, and other faults then depose it.
+//! 3. The strategies can add to that cause:
+//!    - another failure of the leader ([`amend`], `service::crashed_while_blocked`),
+//!    - an earlier fault that would soon have deposed it anyway ([`head_start`]),
+//!    - a change of the voters (`quorum::reconfiguration` and `removal`),
+//!    - timeouts forced at the same instant (`orders::forced_at`),
+//!    - the repair of a service (`service::dismissed_after_repair`).
 //!
-//! Two processes are *connected* if both run and neither direction of their link is cut. Packet loss, dropped messages
+//!    They [`revise`] it if the leader recovers, and other faults then depose it.
+//!
+//! `pace` names the faults that only changed the timing. They are told in other rows, and are no part of the cause.
+//!
+//! Two processes are *connected* if both run and neither direction of their link is cut or in TCP's backoff. Packet loss, dropped messages
 //! and delays never disconnect them, however severe, and so lead to step 2. A leader is *disconnected* if it isn't
 //! connected to a quorum or to its service. In a ranking, it is if a follower can't hear it even through other nodes.
 

@@ -13,10 +13,14 @@ pub(super) fn cutting_off(now: Moment, leader: ProcessId, followers: NodeSet) ->
     let sim = now.sim;
     // Bully relays nothing, but a higher ID that hears the leader keeps a node from taking over.
     let helps = |from, to| from == leader || now.rules.relays() || sim.labels().ids.is_higher(from, to);
-    needed(sim, &|only| {
+    let mut faults = needed(sim, &|only| {
         let reached = sim.facts().within_reach(leader.into(), &|from, to| helps(from, to) && only.passes(from, to));
         (reached & followers).is_empty()
-    })
+    });
+    // An old cut matters again if this action has left a node behind it without a leader of its own.
+    let is_follower = |it: ProcessId| it.is_node() && followers.contains(it);
+    faults.merge(&Faults::of(&sim.current_action().filter(|it| it.action.target.is_some_and(is_follower))));
+    faults
 }
 
 /// Two leaders have met. Names the latest of the repairs between them and of the faults that had blocked or delayed their
@@ -103,7 +107,7 @@ fn repeated_suspicion(now: Moment, first: Detection, cause: &Cause) -> Option<De
 
 /// Why the last node of the `trail` started the election. The first of these that has any evidence is the cause:
 ///
-/// 1. an action that the node obeyed,
+/// 1. an action that the node obeyed, its return after a repair, or a message to it that was held up,
 /// 2. the leader's own election, if it left out a node that has not followed the leader since,
 /// 3. what held up this election, if it began before the leader won,
 /// 4. what made the node follow a rival that it is connected to, or else what kept that rival's heartbeats away,

@@ -1,7 +1,7 @@
 //! Why a leader has lost its place at a service. Each algorithm's `explain_timeout` says which links it relies on.
 
 use super::trail::late_prompt;
-use super::{Blame, Faults, Wait};
+use super::{Blame, Faults, Wait, stopping};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Failover, Problem};
 use crate::sim::journal::{Detection, Mark, Means};
@@ -23,6 +23,13 @@ pub fn reaches_majority(
 pub fn dismissed_after_repair(failover: &mut Failover) {
     if let Some(stall) = failover.stalls.last() {
         failover.cause.faults.merge(&stall.repairs);
+    }
+}
+
+/// Adds the crash of a `leader` that might have come back, because no node could take over.
+pub fn crashed_while_blocked(now: Moment, failover: &mut Failover, leader: ProcessId) {
+    if now.step.is_action() && failover.current_stall().is_some() && now.sim.node(leader).is_down() {
+        failover.cause.faults.merge(&stopping(now.sim, leader));
     }
 }
 

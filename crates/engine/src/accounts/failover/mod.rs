@@ -36,10 +36,12 @@ pub struct Failover {
     /// The moment from which its times count: the fault that completed the cause. If that fault is older than the
     /// tenure, or if there is none, it is the start of the silence that a node noticed.
     pub since: Mark,
-    /// When the leader was lost. That is after `since` if the leader was healthy.
+    /// When the leader was lost, or when the election began that a rival won beside it. That is after `since` if the leader was healthy.
     pub began: Mark,
     pub cause: Cause,
     pub detection: Option<Detection>,
+    /// The actions that brought the detection forward.
+    pub hastened_by: Faults,
     pub countdown: Countdown,
     /// The periods in which no node could take over.
     pub stalls: Vec<Stall>,
@@ -69,6 +71,8 @@ pub struct Countdown {
     pub restarted_by: Option<Faults>,
     /// The drift of the clock that measured it.
     pub skewed_by: Faults,
+    /// The drift of the old leader's own clock, if it outlasted the win until its own deadline.
+    pub deadline_skewed_by: Faults,
 }
 
 impl Failover {

@@ -2,7 +2,7 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::{self, Faults, explain_suspicion, separating, tenure_start};
+use crate::accounts::blame::{self, explain_suspicion, separating, tenure_start};
 use crate::accounts::failover::{Attempt, Failover, Obstacle, OtherWinner, Problem, Silence, Win};
 use crate::sim::journal::{Detection, Means, Reaction};
 use crate::sim::{ProcessId, Role, Simulation};
@@ -23,14 +23,7 @@ impl Strategy for Ranking {
     fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover> {
         let sim = now.sim;
         if let Some(leader) = self.newly_troubled(now) {
-            let mut cause = Self::failure(now, leader)?;
-            // An old cut matters again if this action has left a node behind it without a leader of its own.
-            if let (Problem::CutOff(nodes), Some(action)) = (cause.problem, sim.current_action())
-                && action.action.target.is_some_and(|it| it.is_node() && nodes.contains(it))
-            {
-                cause.faults.merge(&Faults::of([&action]));
-            }
-            return Some(Failover::new(sim, Some(leader), cause, None));
+            return Some(Failover::new(sim, Some(leader), Self::failure(now, leader)?, None));
         }
         let mut leaders = self.leaders.iter().map(|it| it.0);
         let stepped_down = leaders.clone().find(|&it| !sim.node(it).is_leader());

@@ -2,8 +2,8 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::service::{deposed, dismissed_after_repair, reaches_majority};
-use crate::accounts::blame::{Wait, breaks_since, head_start, pace, revise, stopping};
+use crate::accounts::blame::service::{crashed_while_blocked, deposed, dismissed_after_repair, reaches_majority};
+use crate::accounts::blame::{Wait, breaks_since, head_start, pace, revise};
 use crate::accounts::failover::{Attempt, Defeat, Failover, Obstacle, Problem, Win};
 use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{CoordinationState, Note, ProcessId, Simulation, Term};
@@ -35,6 +35,10 @@ impl Strategy for Service {
         if let Some(lapse) = now.detection.filter(|it| matches!(it.means, Means::LeaseLapsed(_))) {
             self.lapses.retain(|it| it.process != lapse.process);
             self.lapses.push(lapse);
+        }
+        let deadline = now.detection.filter(|&it| is_step_down(it) && Some(it.process) == last.previous);
+        if let Some(Detection { process, timer_set: Some(set), .. }) = deadline.filter(|it| it.process != leader) {
+            Arc::make_mut(last).countdown.deadline_skewed_by = pace::drift(sim, process, set.at);
         }
         let may_fail = now.step.is_action()
             || now.step.is_random_pause()
@@ -74,10 +78,7 @@ impl Strategy for Service {
         }
         if let Some(leader) = failover.previous {
             failover.damage.check_replicas(sim, leader);
-            // While no node can take over, a leader that is cut off from the service might yet come back.
-            if now.step.is_action() && failover.current_stall().is_some() && sim.node(leader).is_down() {
-                failover.cause.faults.merge(&stopping(sim, leader));
-            }
+            crashed_while_blocked(now, failover, leader);
         }
         if now.is_routine() && !is_new {
             return None;

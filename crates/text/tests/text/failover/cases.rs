@@ -118,7 +118,10 @@ fn a_handover_is_not_called_a_failure() {
         assert_tells(&player, &["The scenario told ", "planned handover"]);
         assert!(player.sim().accounts().latest_failover().unwrap().ended.is_some(), "{cluster}");
     }
-    assert_tells(&play("raft", "at: 5s, timeout_now: 1", 6), &["forced N1 to time out", "N2 was healthy", "N1 won"]);
+    assert_tells(
+        &play("raft", "at: 5s, timeout_now: 1", 6),
+        &["forced N1 to time out", "N2 was still running", "N1 won"],
+    );
 }
 
 #[test]

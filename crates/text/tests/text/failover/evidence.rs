@@ -122,7 +122,7 @@ fn a_slow_link_that_makes_the_ring_skip_a_node_is_named_rather_than_a_node_outsi
     let script = "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3s, drop: {from: 5, every: true}";
     assert_tells(
         &play("ring", script, 7),
-        &["The scenario changed the link between N1 and N2", "latency). N4's election had left out N2"],
+        &["The scenario changed the link between N1 and N2", "latency). N4's election had ended without N2"],
     );
 }
 
@@ -209,7 +209,7 @@ fn a_candidate_that_a_higher_term_overtook_did_not_split_the_vote() {
 #[test]
 fn a_win_that_a_second_election_undid_is_a_failed_attempt() {
     let player = play("ring", "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3200ms, crash: leader", 8);
-    assert_tells(&player, &["N4's win didn't last", "link between N1 and N2", "unseated it", "N4 won"]);
+    assert_tells(&player, &["N4's win didn't last", "link between N1 and N2", "was unseated", "N4 won"]);
 }
 
 #[test]

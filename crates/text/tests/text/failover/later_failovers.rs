@@ -10,18 +10,18 @@ fn a_node_that_the_ring_left_out_is_explained_in_both_failovers() {
     let script = "at: 4s, pause: leader; at: 4100ms, drop: {kind: election}";
     assert_tells(&play("ring", script, 6), &["N3 won", "dropped the next Election message", "without N4"]);
     let player = play("ring", script, 7);
-    assert_tells(&player, &["dropped the next Election message", "left out N4", "N4 noticed 645 ms after"]);
+    assert_tells(&player, &["dropped the next Election message", "ended without N4", "N4 noticed 645 ms after"]);
 
     let harmless = "at: 2s, link: {from: 2, to: 3, latency: 100ms}; at: 3s, drift: 1, rate: +20%";
     let player = play("ring", &format!("{harmless}; {script}"), 7);
-    assert_tells(&player, &["dropped the next Election message", "N3's election had left out N4"]);
+    assert_tells(&player, &["dropped the next Election message", "N3's election had ended without N4"]);
     assert!(!full_text(&latest(&player)).contains("clock"));
 }
 
 #[test]
 fn a_candidate_that_ignores_heartbeats_is_said_to_lack_the_result() {
     let player = play("ring", "at: 3s, link: {from: 5, to: 1, loss: 100%}", 8);
-    assert_tells(&player, &["link between N5 and N1", "election had left out N1"]);
+    assert_tells(&player, &["link between N5 and N1", "election had ended without N1"]);
     let player = play("ring", "at: 3s, cut: {from: 5, to: 1}", 8);
     assert_tells(&player, &["N1 didn't get the last election's result in time, because a link was cut"]);
 }
@@ -109,7 +109,7 @@ fn a_timer_that_a_setting_restarted_is_no_heartbeat() {
 #[test]
 fn a_node_that_never_followed_the_leader_did_not_miss_its_heartbeats() {
     let player = play("bully", "at: 2s, pause: 4; at: 3s, crash: 5; at: 5s, resume: 4", 6);
-    assert_tells(&player, &["resumed N4", "N3's election had left out N4"]);
+    assert_tells(&player, &["resumed N4", "N3's election had ended without N4"]);
 }
 
 #[test]

@@ -1,0 +1,50 @@
+//! Faults that change when a failover happens, or how long two leaders overlap.
+
+use super::helpers::{assert_tells, full_text, latest, play};
+
+#[test]
+fn a_forced_timeout_that_ends_a_wait_is_named() {
+    let script =
+        "at: 1s, crash: 4; at: 1s, crash: 5; at: 1500ms, cut: {from: 2, to: 1, one_way: true}; at: 4s, timeout_now: 3";
+    assert_tells(&play("raft, first_leader: 1", script, 5), &["too few to commit", "forced N3 to time out.", "N3 won"]);
+}
+
+#[test]
+fn a_forced_timeout_of_the_leader_is_no_planned_handover() {
+    assert_tells(&play("zab", "at: 3s, timeout_now: 5", 6), &["forced leader N5 to time out", "started an election"]);
+}
+
+#[test]
+fn messages_that_a_node_missed_before_the_crash_are_named_where_it_notices() {
+    for fault in ["link: {from: 5, to: 1, loss: 100%}", "cut: {from: 5, to: 1}"] {
+        let player = play("bully", &format!("at: 1s, {fault}; at: 3s, crash: 5"), 4);
+        let parts = ["crashed leader N5. ", "N1 timed out", "link between N5 and N1", "N1 had already missed"];
+        assert_tells(&player, &parts);
+    }
+    let elsewhere = play("bully", "at: 1s, link: {from: 2, to: 1, loss: 100%}; at: 3s, crash: 5", 4);
+    assert!(!full_text(&latest(&elsewhere)).contains("link"));
+}
+
+#[test]
+fn a_slow_clock_that_lets_the_old_leader_outlast_its_lease_is_named() {
+    let player = play("lease, first_leader: 3", "at: 2s, drift: 3, rate: -60%; at: 6s, isolate: 3", 20);
+    assert_tells(&player, &["isolated leader N3", "Two nodes led at once", "clock on N3", "ended late"]);
+    let player = play("lease, first_leader: 3", "at: 2s, drift: 3, rate: -10%; at: 6s, isolate: 3", 20);
+    assert!(!full_text(&latest(&player)).contains("clock on N3"), "it still stepped down in time");
+}
+
+#[test]
+fn times_count_from_the_fault_that_lets_a_repeated_election_succeed() {
+    let player = play("bully", "at: 2s, cut: {from: 5, to: 1}; at: 4s, drop: {from: 5, to: 4, every: true}", 5);
+    let failover = player.sim().accounts().latest_failover().unwrap();
+    let won_at = player.sim().facts().tenures().last().unwrap().from;
+    assert_eq!(failover.since.at, 4_000_000);
+    assert_eq!(latest(&player).outcome.unwrap(), format!("N4 took over {} ms after the drop", won_at / 1_000 - 4_000));
+}
+
+#[test]
+fn a_winners_brief_tenures_are_not_the_old_leaders() {
+    let player = play("bully", "at: 2s, link: {from: 5, to: 4, latency: 2s}; at: 6s, crash: 5", 10);
+    let phases = latest(&player).describe_phases();
+    assert!(phases.contains("A leader was active") && !phases.contains("Old leader"), "{phases}");
+}
