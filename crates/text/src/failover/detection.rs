@@ -57,7 +57,8 @@ impl Teller<'_> {
     fn describe_head_start(&self, detection: Detection) -> Option<String> {
         detection.means.timeout()?;
         let faults = self.name_later_faults(&self.failover.hastened_by)?;
-        let clause = t!("failover-missed-earlier", node = detection.process, leader = self.old_leader());
+        let node = if self.sim.has_service() { self.service_name() } else { detection.process.to_string() };
+        let clause = t!("failover-missed-earlier", node, leader = self.old_leader());
         Some(t!("failover-result-of", faults, clause))
     }
 

@@ -353,6 +353,6 @@ fn cut_links_are_counted_without_a_store_that_is_not_drawn() {
     let mut sim = raft(5);
     let leader = wait_for_leader(sim.as_mut());
     sim.inject(Initiator::User, &Fault::Isolate(Target::Process(leader)));
-    sim.run_until(sim.now() + MILLISECOND);
+    sim.run_until(sim.now() + SECOND);
     assert_eq!(describe_cuts(sim.as_ref()).unwrap(), "4 links are cut.");
 }

@@ -42,24 +42,33 @@ fn successors(sim: &dyn Simulation, node: ProcessId) -> impl DoubleEndedIterator
 }
 
 /// A node gets heartbeats from its nearest predecessor that has them, so this judges each link back to the leader.
+/// The nodes that were skipped on the way count only if the heartbeats would have come through them.
 fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
-    let mut ways = Vec::new();
+    let mut skipped = Vec::new();
     // The ring closed around the higher IDs when it elected this leader.
     let gone = higher_ids(wait.sim, leader);
     let reached = wait.sim.facts().within_reach(leader.into(), &|from, to| wait.sim.node(to).hears(from));
-    for sender in successors(wait.sim, wait.waiter).rev().filter(|&node| !gone.contains(node)) {
-        let link = wait.for_heartbeats(sender);
-        let is_skipped =
-            !reached.contains(sender) || link.as_ref().is_some_and(|it| it.silence == Silence::Stopped(sender));
-        if sender != leader && !is_skipped && link.as_ref().is_none_or(|it| !it.is_certain) {
-            ways.extend(explain_timeout(Wait { waiter: sender, ..wait }, leader));
+    let mut predecessors = successors(wait.sim, wait.waiter).rev().filter(|&node| !gone.contains(node));
+    let (sender, link) = loop {
+        let Some(node) = predecessors.next() else { break (leader, None) };
+        let link = wait.for_heartbeats(node);
+        let is_stopped = link.as_ref().is_some_and(|it| it.silence == Silence::Stopped(node));
+        if node == leader || reached.contains(node) && !is_stopped {
+            break (node, link);
         }
-        ways.extend(link);
-        if sender == leader || !is_skipped {
-            break;
-        }
-    }
-    Blame::together(&ways)
+        skipped.extend(link.map(|it| (node, it)));
+    };
+    let certain = link.as_ref().filter(|it| it.is_certain);
+    let upstream = (sender != leader && certain.is_none())
+        .then(|| explain_timeout(Wait { waiter: sender, ..wait }, leader))
+        .flatten();
+    let would_have_helped = |&(waiter, _): &(ProcessId, Blame)| {
+        let own = Wait { waiter, ..wait }.for_heartbeats(sender);
+        upstream.as_ref().is_none_or(|it| !it.is_certain)
+            && own.zip(certain).is_none_or(|(own, link)| !own.follows_from(&link.faults))
+    };
+    let detours: Vec<Blame> = skipped.into_iter().filter(would_have_helped).map(|(_, it)| it).collect();
+    Blame::together(&detours.into_iter().chain(upstream).chain(link).collect::<Vec<_>>())
 }
 
 /// An ID that has made more than a full round has passed over its owner.

@@ -152,7 +152,7 @@ impl<S: Strategy> FailoverReader<S> {
         }
         let survivor = self.strategy.advance(now, failover, is_new);
         if let Some(detection) = failover.detection.filter(|it| is_new || it.mark == Mark::now(sim)) {
-            failover.hastened_by = blame::pace::early_detection(sim, failover, detection);
+            failover.hastened_by = blame::pace::early_detection(now, failover, detection);
         }
         if is_new || !now.is_routine() {
             self.phases.update(now, failover);

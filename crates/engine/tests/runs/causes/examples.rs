@@ -49,6 +49,17 @@ fn a_fault_that_suffices_hides_the_ones_that_only_help() {
 }
 
 #[test]
+fn a_crashed_ring_node_is_named_only_if_the_heartbeats_would_have_come_through_it() {
+    let drop = "drop: {from: 5, every: true}";
+    for (crashed, fault, cause) in
+        [(1, drop, &["drop"][..]), (2, drop, &["drop"]), (2, "link: {from: 1, to: 3, loss: 100%}", &["crash", "link"])]
+    {
+        let script = format!("{{at: 2500ms, crash: {crashed}}}, {{at: 2800ms, {fault}}}");
+        assert_eq!(named(&play("ring, nodes: 5", &script, 8), 1), cause, "{script}");
+    }
+}
+
+#[test]
 fn the_controllers_slow_answers_are_not_blamed_for_a_brokers_silence() {
     let drop = "drop: {kind: beat, from: 1, to: S1, every: true}";
     for at in ["3s", "9900ms"] {

@@ -21,8 +21,12 @@ fn messages_that_a_node_missed_before_the_crash_are_named_where_it_notices() {
         let parts = ["crashed leader N5. ", "N1 timed out", "link between N5 and N1", "N1 had already missed"];
         assert_tells(&player, &parts);
     }
-    let elsewhere = play("bully", "at: 1s, link: {from: 2, to: 1, loss: 100%}; at: 3s, crash: 5", 4);
-    assert!(!full_text(&latest(&elsewhere)).contains("link"));
+    for node in 2..=3 {
+        for cluster in ["ring", "lease, first_leader: 5"] {
+            let unused_link = play(cluster, &format!("at: 1s, cut: {{from: 5, to: {node}}}; at: 3s, crash: 5"), 8);
+            assert!(!full_text(&latest(&unused_link)).contains("link"), "{cluster}");
+        }
+    }
 }
 
 #[test]
@@ -47,4 +51,19 @@ fn a_winners_brief_tenures_are_not_the_old_leaders() {
     let player = play("bully", "at: 2s, link: {from: 5, to: 4, latency: 2s}; at: 6s, crash: 5", 10);
     let phases = latest(&player).describe_phases();
     assert!(phases.contains("A leader was active") && !phases.contains("Old leader"), "{phases}");
+}
+
+#[test]
+fn renewals_that_were_lost_before_the_leader_was_isolated_are_named() {
+    let player = play("lease, first_leader: 1", "at: 3500ms, drop: {from: 1, every: true}; at: 4500ms, isolate: 1", 8);
+    assert_tells(&player, &["isolated leader N1", "dropped every message", "service had already missed messages"]);
+}
+
+#[test]
+fn a_voters_slow_disk_is_named_only_if_its_vote_was_needed() {
+    let cluster = "raft, first_leader: 1, settings: {preset: etcd}";
+    let needed = play(cluster, "at: 3s, slow_disk: 3, time: 800ms; at: 5s, isolate: 2; at: 7s, pause: 1", 10);
+    assert_tells(&needed, &["N4 won", "disk latency on N3", "had to wait for disk writes"]);
+    let spare = play(cluster, "at: 3s, slow_disk: 3, time: 800ms; at: 7s, pause: 1", 10);
+    assert!(!full_text(&latest(&spare)).contains("disk"));
 }
