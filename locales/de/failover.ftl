@@ -403,7 +403,7 @@ failover-kept = { $node } behielt die Führung
 failover-chosen = { $node } wurde bestimmt
 failover-undecided = Noch kein Gewinner
 failover-choice-repaired = { $faults }, bevor ein anderer Knoten übernahm.
-failover-choice-recovered = Er war zurück, bevor ein anderer Knoten übernahm.
+failover-choice-recovered = Inzwischen übernahm kein anderer Knoten.
 failover-choice-remaining = Er führte bereits, also war keine Wahl nötig.
 failover-head-first = Er fragte zuerst
 failover-head-next = Er fragte in der entscheidenden Runde zuerst
@@ -460,7 +460,7 @@ failover-passed-over =
     }
 failover-absent-divided = kein anderer Knoten hätte gewinnen können
 failover-absent-skipped = die Wahl lief ohne { $nodes } weiter
-failover-waited-for-disk = die Übernahme musste auf die Festplatte warten
+failover-slow-takeover = die Übernahme dauerte länger
 failover-winner-returned = { $node } konnte wieder teilnehmen
 failover-absent =
     { $choice ->

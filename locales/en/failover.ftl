@@ -403,7 +403,7 @@ failover-kept = { $node } kept the leadership
 failover-chosen = { $node } was chosen
 failover-undecided = No winner yet
 failover-choice-repaired = { $faults } before another node took over.
-failover-choice-recovered = It was back before another node took over.
+failover-choice-recovered = No other node took over in the meantime.
 failover-choice-remaining = It was already leading, so no election was needed.
 failover-head-first = It asked first
 failover-head-next = It asked first in the deciding round
@@ -460,7 +460,7 @@ failover-passed-over =
     }
 failover-absent-divided = no other node could have won
 failover-absent-skipped = the election went ahead without { $nodes }
-failover-waited-for-disk = the takeover had to wait for disk writes
+failover-slow-takeover = the takeover took longer
 failover-winner-returned = { $node } could take part again
 failover-absent =
     { $choice ->

@@ -295,7 +295,7 @@ impl Kernel {
     }
 
     /// The simulated time that passes while the clock of the process at index `slot` advances by `duration`.
-    pub(in crate::sim) fn simulated_duration(&self, slot: usize, duration: Micros) -> Micros {
+    pub(crate) fn simulated_duration(&self, slot: usize, duration: Micros) -> Micros {
         self.runtimes[slot].clock.simulated_duration(duration)
     }
 

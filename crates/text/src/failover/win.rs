@@ -16,8 +16,8 @@ impl Teller<'_> {
             (_, Some(term)) => t!("failover-won-term", node, term = self.words.term(term), service = self.service),
             (_, None) => t!("failover-won", node),
         };
-        let disks = self.name_later_faults(&self.untold(&win.slowed_by));
-        let wait = disks.map(|faults| t!("failover-result-of", faults, clause = t!("failover-waited-for-disk")));
+        let slowdowns = self.name_later_faults(&self.untold(&win.slowed_by));
+        let wait = slowdowns.map(|faults| t!("failover-result-of", faults, clause = t!("failover-slow-takeover")));
         let sentences = vec![self.describe_choice(win), wait.unwrap_or_default(), self.describe_others(win)];
         Some(Row::new(RowKind::Win, Some(win.mark), title, sentences))
     }

@@ -62,10 +62,12 @@ fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let upstream = (sender != leader && certain.is_none())
         .then(|| explain_timeout(Wait { waiter: sender, ..wait }, leader))
         .flatten();
+    if upstream.as_ref().is_some_and(|it| it.is_certain) {
+        return upstream;
+    }
     let would_have_helped = |&(waiter, _): &(ProcessId, Blame)| {
         let own = Wait { waiter, ..wait }.for_heartbeats(sender);
-        upstream.as_ref().is_none_or(|it| !it.is_certain)
-            && own.zip(certain).is_none_or(|(own, link)| !own.follows_from(&link.faults))
+        own.zip(certain).is_none_or(|(own, link)| !own.follows_from(&link.faults))
     };
     let detours: Vec<Blame> = skipped.into_iter().filter(would_have_helped).map(|(_, it)| it).collect();
     Blame::together(&detours.into_iter().chain(upstream).chain(link).collect::<Vec<_>>())

@@ -6,7 +6,7 @@ use crate::accounts::failover::Failover;
 use crate::sim::facts::has_purpose;
 use crate::sim::journal::{Detection, Effect, Impairment, Loss, Means};
 use crate::sim::network::message::Purpose;
-use crate::sim::{MessageRef, Micros, ProcessId, Simulation};
+use crate::sim::{MessageRef, Micros, NodeSet, ProcessId, Simulation};
 
 /// A clock that is off by a tenth, in parts per million.
 const NOTICEABLE_DRIFT: i32 = 100_000;
@@ -39,30 +39,38 @@ pub fn early_detection(now: Moment, failover: &Failover, detection: Detection) -
     let was_missed = |Loss { flight, .. }: &&Loss| {
         flight.message.from == leader && flight.sent_at < failover.since.at && is_awaited(flight.message)
     };
-    let mut faults = Faults::of(sim.journal().losses_since(wait.since).filter(was_missed).flat_map(|it| &it.fault));
     let missed_since = failover.since.at.saturating_sub(sim.failover_rules().heartbeat);
     let cuts = breaks_since(sim, failover.since.at, &|from, _| from == leader).filter(|it| it.mark.at <= missed_since);
-    if !cuts.is_empty()
-        && let Some(blame) = (now.rules.explain_timeout)(wait, leader)
-    {
-        faults.merge(&cuts.filter(|it| blame.sufficient.contains(it)));
+    let blame = (!cuts.is_empty()).then(|| (now.rules.explain_timeout)(wait, leader)).flatten().unwrap_or_default();
+    if cuts.intersects(&blame.sufficient) {
+        return cuts.filter(|it| blame.sufficient.contains(it));
     }
-    faults
+    Faults::of(sim.journal().losses_since(wait.since).filter(was_missed).flat_map(|it| &it.fault))
 }
 
-/// The slow disks of the `winner`, its voters and the service, if one of their writes fits into the winning attempt, and took over
-/// a fifth of the failover.
-pub fn slow_disks(sim: &dyn Simulation, failover: &Failover, winner: ProcessId) -> Faults {
+/// The slow disks and links that the `winner` had to wait for: its own disk, the service's, and those of the voters
+/// that it needed. One write or round trip must fit into the winning attempt, and take over a fifth of the failover.
+pub fn slow_takeover(sim: &dyn Simulation, failover: &Failover, winner: ProcessId) -> Faults {
     let campaign = failover.leading_attempt().filter(|it| it.asks_for.is_some());
     let start = campaign.map(|it| it.began).or(failover.election_start()).map_or(sim.now(), |it| it.at);
-    let noticeable = (sim.now() - failover.since.at) / 5..=sim.now() - start;
-    let was_awaited = |&process: &ProcessId| {
+    let (shortest, longest) = ((sim.now() - failover.since.at) / 5, sim.now() - start);
+    let slowdowns = |process: ProcessId| {
         let runtime = &sim.kernel().runtimes[sim.topology().slot(process)];
-        let (shortest, _) = runtime.disk.latency.unwrap_or(sim.network().config.disk_latency);
-        runtime.disk_free_at >= start + shortest && noticeable.contains(&shortest)
+        let (write, _) = runtime.disk.latency.unwrap_or(sim.network().config.disk_latency);
+        let was_awaited = runtime.disk_free_at >= start + write && (shortest..=longest).contains(&write);
+        let disk = sim.kernel().cause_of_disk_latency(process).filter(|_| was_awaited);
+        let links = [(winner, process), (process, winner)].map(|(from, to)| sim.journal().impairments(from, to));
+        let delays = links.into_iter().flatten().filter(|it| {
+            it.effect == Effect::Delayed && it.until > start && (shortest / 2..=longest).contains(&it.delay)
+        });
+        Faults::of(delays.flat_map(|it| &it.fault).chain(&disk))
     };
-    let voters = campaign.map(|it| it.votes).unwrap_or_default();
-    let writers = sim.topology().servers().chain((voters | winner.into()).nodes()).filter(was_awaited);
-    let culprits: Vec<_> = writers.filter_map(|it| sim.kernel().cause_of_disk_latency(it)).collect();
-    Faults::of(&culprits)
+    let connected = sim.node(winner).connected_nodes();
+    let slow: NodeSet = connected.nodes().filter(|&it| it != winner && !slowdowns(it).is_empty()).collect();
+    let are_needed = sim.has_node_quorums() && !sim.is_quorum(winner, connected - slow);
+    let mut faults = slowdowns(winner);
+    for process in sim.topology().servers().chain(slow.nodes().filter(|_| are_needed)) {
+        faults.merge(&slowdowns(process));
+    }
+    faults
 }

@@ -82,7 +82,9 @@ pub fn deposed(now: Moment, leader: ProcessId) -> (Cause, Option<Detection>) {
         let wait = Wait::new(sim, candidacy.node, candidacy.from);
         let outranking = higher_ids(sim, candidacy.node) - higher_ids(sim, leader);
         let answers = |peer| if now.rules.relays() { wait.for_replies(peer) } else { wait.for_votes(peer) };
-        let unexplained = outranking.nodes().filter_map(answers).filter(|it| !it.follows_from(&cause.faults));
+        let has_silenced = |it: &Blame| it.is_certain || !matches!(it.silence, Silence::Clock(_));
+        let unexplained =
+            outranking.nodes().filter_map(answers).filter(has_silenced).filter(|it| !it.follows_from(&cause.faults));
         let blame = Blame::together(&unexplained.collect::<Vec<_>>());
         cause.faults.merge(&blame.unwrap_or_default().faults);
     }
@@ -158,7 +160,9 @@ fn left_out(now: Moment, leader: ProcessId, trail: &[&Reaction]) -> Option<Cause
     let relays = sim.topology().nodes().filter(|_| now.rules.relays() && first.old_leader == Some(leader));
     trail.iter().rev().map(|it| it.node).chain(relays).find_map(|node| {
         let blame = now.skips.of(node)?;
-        let has_followed = reaction_before(sim, node, first.mark).is_some_and(|it| it.leader == Some(leader));
+        let mut own = sim.journal().reactions().filter(|it| it.node == node && it.mark < first.mark);
+        let has_followed = own.any(|it| it.mark.at >= tenure_start(sim, leader) && it.leader == Some(leader))
+            || reaction_before(sim, node, first.mark).is_some_and(|it| it.leader == Some(leader));
         let cause = Cause { problem: Problem::Skipped(node, blame.silence), faults: blame.faults.clone() };
         (could_be_skipped.contains(node) && !has_followed).then_some(cause)
     })

@@ -19,7 +19,7 @@ pub struct Win {
     pub absent: Vec<(ProcessId, Absence)>,
     /// The faults that left each of its voters without a quorum of its own, that brought it back, or that silenced a higher ID.
     pub faults: Faults,
-    /// The slow disks that it had to wait for.
+    /// The slow disks and links that it had to wait for.
     pub slowed_by: Faults,
 }
 
@@ -125,7 +125,7 @@ impl Win {
             was_leading,
             is_survivor,
             absent,
-            slowed_by: pace::slow_disks(sim, failover, node),
+            slowed_by: pace::slow_takeover(sim, failover, node),
             faults,
         }
     }

@@ -65,6 +65,12 @@ impl Strategy for Service {
         let lapse = self.lapses.iter().find(|it| Some(it.process) == holder && Some(it.mark) > last.ended);
         let detection = lapse.copied().or(now.detection).or(claim);
         let mut failover = Failover::new(sim, Some(leader), deposed(now, leader, detection), detection);
+        if let Some((Detection { process, mark, .. }, timeout)) =
+            detection.and_then(|it| Some((it, it.means.timeout()?)))
+        {
+            let waited = sim.kernel().simulated_duration(sim.topology().slot(process), timeout);
+            failover.countdown.skewed_by = pace::drift(sim, process, mark.at.saturating_sub(waited));
+        }
         failover.began = claim.map_or(failover.began, |it| it.mark).max(last.ended?);
         Some(failover)
     }

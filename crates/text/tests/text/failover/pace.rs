@@ -63,7 +63,31 @@ fn renewals_that_were_lost_before_the_leader_was_isolated_are_named() {
 fn a_voters_slow_disk_is_named_only_if_its_vote_was_needed() {
     let cluster = "raft, first_leader: 1, settings: {preset: etcd}";
     let needed = play(cluster, "at: 3s, slow_disk: 3, time: 800ms; at: 5s, isolate: 2; at: 7s, pause: 1", 10);
-    assert_tells(&needed, &["N4 won", "disk latency on N3", "had to wait for disk writes"]);
+    assert_tells(&needed, &["N4 won", "disk latency on N3", "the takeover took longer"]);
     let spare = play(cluster, "at: 3s, slow_disk: 3, time: 800ms; at: 7s, pause: 1", 10);
     assert!(!full_text(&latest(&spare)).contains("disk"));
+}
+
+#[test]
+fn a_slow_link_is_named_only_if_the_winner_had_to_wait_for_it() {
+    let link = "at: 3s, link: {from: 1, to: 4, latency: 400ms}";
+    let needed = play("zab", &format!("{link}; at: 7s, isolate: 3; at: 11s, crash: 5"), 15);
+    assert_tells(&needed, &["N4 won", "link between N1 and N4", "the takeover took longer"]);
+    let spare = play("zab", &format!("{link}; at: 11s, crash: 5"), 15);
+    assert!(!full_text(&latest(&spare)).contains("link"));
+    let appointed = play("kafka", "at: 3s, link: {from: 2, to: S1, latency: 400ms}; at: 6s, crash: 1", 10);
+    assert_tells(&appointed, &["N2 was appointed", "link between N2 and S1", "the takeover took longer"]);
+}
+
+#[test]
+fn a_standbys_fast_clock_is_named_when_it_takes_a_running_leaders_lease() {
+    let player =
+        play("lease, first_leader: 1", "at: 3500ms, drift: 3, rate: +100%; at: 6s, drop: {from: 1, every: true}", 8);
+    assert_tells(&player, &["dropped every message", "N3 noticed", "clock on N3", "ended early"]);
+}
+
+#[test]
+fn a_ring_node_that_followed_the_leader_was_not_left_out_of_its_election() {
+    let player = play("ring", "at: 2500ms, drop: {from: 5, every: true}; at: 4s, drift: 4, rate: +20%", 5);
+    assert_tells(&player, &["dropped every message from N5. N4 didn't hear from N5"]);
 }

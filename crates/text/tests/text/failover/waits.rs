@@ -201,7 +201,7 @@ fn a_phase_that_includes_the_waits_between_attempts_says_so() {
 fn a_disk_is_named_only_if_the_takeover_waited_for_it() {
     for (cluster, needed, other) in [("zab", "4", "1"), ("kafka", "S1", "5")] {
         let with_disk = |node| play(cluster, &format!("at: 2s, slow_disk: {node}, time: 1s; at: 3s, crash: leader"), 9);
-        assert_tells(&with_disk(needed), &["disk latency", "had to wait for disk writes"]);
+        assert_tells(&with_disk(needed), &["disk latency", "the takeover took longer"]);
         assert!(!full_text(&latest(&with_disk(other))).contains("disk"), "{cluster}");
     }
 }
