@@ -197,6 +197,7 @@ failover-countdown =
         [true] kam { $time } vor
        *[false] erreichte { $node } erst { $time } nach
     } { $origin }.
+failover-already-looking = { $node } suchte schon einen neuen Leader
 failover-missed-earlier = { $node } hatte schon vorher Nachrichten von { $leader } verpasst
 failover-countdown-skewed =
     der Countdown endete { $is_fast ->

@@ -197,6 +197,7 @@ failover-countdown =
         [true] was seen { $time } before
        *[false] reached { $node } { $time } after
     } { $origin }.
+failover-already-looking = { $node } was already looking for a new leader
 failover-missed-earlier = { $node } had already missed messages from { $leader }
 failover-countdown-skewed =
     the countdown ended { $is_fast ->

@@ -45,20 +45,19 @@ impl Teller<'_> {
                 self.describe_head_start(detection).unwrap_or_default(),
                 self.describe_countdown(detection).unwrap_or_default(),
                 self.describe_means(detection),
-                detection
-                    .means
-                    .timeout()
-                    .and(self.describe_skew(&self.failover.countdown.skewed_by))
-                    .unwrap_or_default(),
+                self.describe_skew(&self.failover.countdown.skewed_by).unwrap_or_default(),
             ],
         ))
     }
 
     fn describe_head_start(&self, detection: Detection) -> Option<String> {
-        detection.means.timeout()?;
         let faults = self.name_later_faults(&self.failover.hastened_by)?;
         let node = if self.sim.has_service() { self.service_name() } else { detection.process.to_string() };
-        let clause = t!("failover-missed-earlier", node, leader = self.old_leader());
+        let clause = match detection.means {
+            Means::Ordered => return None,
+            Means::Leaderless(_) | Means::AlreadyElecting => t!("failover-already-looking", node),
+            _ => t!("failover-missed-earlier", node, leader = self.old_leader()),
+        };
         Some(t!("failover-result-of", faults, clause))
     }
 

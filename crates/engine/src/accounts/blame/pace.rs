@@ -1,6 +1,7 @@
 //! Blames the faults that changed how long a failover took, without being part of its cause.
 
-use super::{Faults, Wait, breaks_since};
+use super::trail::trail;
+use super::{Faults, Wait, breaks_since, explain_suspicion, tenure_start};
 use crate::accounts::Moment;
 use crate::accounts::failover::Failover;
 use crate::sim::facts::has_purpose;
@@ -21,30 +22,53 @@ pub fn drift(sim: &dyn Simulation, counter: ProcessId, since: Micros) -> Faults 
     Faults::of(sim.journal().impairments(counter, counter).iter().filter(skews).flat_map(|it| &it.fault))
 }
 
-/// What brought the `detection` forward: an action that the node obeyed, or else the faults that had kept the leader's
-/// messages from it before the failover.
-pub fn early_detection(now: Moment, failover: &Failover, detection: Detection) -> Faults {
+/// The drift of the clock that measured the timeout of a `detection`.
+pub fn timeout_drift(sim: &dyn Simulation, detection: Detection) -> Faults {
+    let waited = match detection.means {
+        Means::Timeout(waited) | Means::Leaderless(waited) => Some(waited),
+        means => means.timeout().map(|it| sim.kernel().simulated_duration(sim.topology().slot(detection.process), it)),
+    };
+    waited.map(|it| drift(sim, detection.process, detection.mark.at.saturating_sub(it))).unwrap_or_default()
+}
+
+/// What brought the `detection` forward: an action that the node obeyed, the cause of an election that it was already
+/// in, or the faults that had kept heartbeats from it before the failover.
+pub fn early_detection(now: Moment, failover: &Failover, detection: Detection) -> Option<Faults> {
     let sim = now.sim;
-    if detection.means == Means::Ordered {
-        let reaction = sim.journal().reactions().rfind(|it| it.mark == detection.mark);
-        return Faults::of(reaction.and_then(|it| it.order.as_ref()));
+    let leader = failover.previous?;
+    match detection.means {
+        Means::Ordered => Some(Faults::of(&sim.journal().reactions().rfind(|it| it.mark == detection.mark)?.order)),
+        Means::Leaderless(_) | Means::AlreadyElecting => {
+            let elected_at = tenure_start(sim, leader);
+            let first = trail(sim, detection.process, elected_at).pop();
+            let earlier = first.filter(|it| it.mark.at > elected_at && it.mark < detection.mark)?;
+            Some(explain_suspicion(now, leader, earlier)?.faults.filter(|it| it.mark <= earlier.mark))
+        }
+        means => {
+            means.timeout().map(|_| missed_heartbeats(now, Wait::before(sim, detection), leader, failover.since.at))
+        }
     }
-    let Some(leader) = detection.means.timeout().and(failover.previous) else { return Faults::default() };
-    let wait = Wait::before(sim, detection);
-    let is_awaited = |message: MessageRef| match detection.means {
-        _ if sim.has_service() => !message.to.is_node(),
-        Means::Timeout(_) if !has_purpose(sim, message.kind, Purpose::Heartbeat) => false,
-        _ => message.to == detection.process,
-    };
-    let was_missed = |Loss { flight, .. }: &&Loss| {
-        flight.message.from == leader && flight.sent_at < failover.since.at && is_awaited(flight.message)
-    };
-    let missed_since = failover.since.at.saturating_sub(sim.failover_rules().heartbeat);
-    let cuts = breaks_since(sim, failover.since.at, &|from, _| from == leader).filter(|it| it.mark.at <= missed_since);
+}
+
+/// The cuts, or else the drops, that cost a `wait` any of the heartbeats or renewals that `leader` sent before the time `until`.
+fn missed_heartbeats(now: Moment, wait: Wait, leader: ProcessId, until: Micros) -> Faults {
+    let sim = now.sim;
+    let is_source = |node| node == leader || now.rules.relays();
+    let cuts = breaks_since(sim, until, &|from, _| is_source(from));
+    let cuts = cuts.filter(|it| it.mark.at.max(wait.since) + sim.failover_rules().heartbeat <= until);
     let blame = (!cuts.is_empty()).then(|| (now.rules.explain_timeout)(wait, leader)).flatten().unwrap_or_default();
     if cuts.intersects(&blame.sufficient) {
         return cuts.filter(|it| blame.sufficient.contains(it));
     }
+    let was_missed = |Loss { flight, .. }: &&Loss| {
+        let MessageRef { from, to, kind, .. } = flight.message;
+        let is_awaited = if sim.has_service() {
+            !to.is_node()
+        } else {
+            to == wait.waiter && has_purpose(sim, kind, Purpose::Heartbeat)
+        };
+        is_awaited && is_source(from) && flight.sent_at < until
+    };
     Faults::of(sim.journal().losses_since(wait.since).filter(was_missed).flat_map(|it| &it.fault))
 }
 
@@ -65,9 +89,9 @@ pub fn slow_takeover(sim: &dyn Simulation, failover: &Failover, winner: ProcessI
         });
         Faults::of(delays.flat_map(|it| &it.fault).chain(&disk))
     };
-    let connected = sim.node(winner).connected_nodes();
+    let connected = sim.node(winner).connected_nodes() - failover.previous.into_iter().collect();
     let slow: NodeSet = connected.nodes().filter(|&it| it != winner && !slowdowns(it).is_empty()).collect();
-    let are_needed = sim.has_node_quorums() && !sim.is_quorum(winner, connected - slow);
+    let are_needed = sim.has_node_quorums() && !sim.is_quorum(winner, (connected - slow) | winner.into());
     let mut faults = slowdowns(winner);
     for process in sim.topology().servers().chain(slow.nodes().filter(|_| are_needed)) {
         faults.merge(&slowdowns(process));

@@ -62,7 +62,7 @@ pub struct Failover {
     queue: Vec<ProcessId>,
 }
 
-/// The countdown to the end of the old leader's lease or session.
+/// The countdown to a timeout, or to the end of the old leader's lease or session.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Countdown {
     /// When it was last reset.

@@ -11,7 +11,7 @@ pub(super) use campaigns::can_still_win;
 pub(super) use {quorum::Quorum, ranking::Ranking, service::Service};
 
 use super::algorithms::Rules;
-use super::blame::{self, Faults, Skips, repairs_since};
+use super::blame::{self, Faults, Skips, pace, repairs_since};
 use super::failover::{Cause, Choice, Failover, Obstacle, Problem, Win};
 use super::{Findings, Moment};
 use crate::sim::facts::StepDownCause;
@@ -150,9 +150,11 @@ impl<S: Strategy> FailoverReader<S> {
         {
             blame::amend(now, failover, leader, problem);
         }
+        let known = failover.detection;
         let survivor = self.strategy.advance(now, failover, is_new);
-        if let Some(detection) = failover.detection.filter(|it| is_new || it.mark == Mark::now(sim)) {
-            failover.hastened_by = blame::pace::early_detection(now, failover, detection);
+        if let Some(detection) = failover.detection.filter(|&it| is_new || Some(it) != known) {
+            failover.hastened_by = pace::early_detection(now, failover, detection).unwrap_or_default();
+            failover.countdown.skewed_by = pace::timeout_drift(sim, detection);
         }
         if is_new || !now.is_routine() {
             self.phases.update(now, failover);

@@ -28,7 +28,7 @@ impl PhaseRecorder {
         let is_current = failover
             .detection
             .is_some_and(|it| it.mark < Mark::now(sim) && (step.timer().is_none() || it.mark.at <= step.timer_set.at));
-        if is_current && (rules.restarts)(sim, step) && sim.facts().can_compete(node) {
+        if is_current && !step.is_action() && (rules.restarts)(sim, step) && sim.facts().can_compete(node) {
             if self.restarted.is_empty() || self.restarted.contains(node) {
                 self.restarted = NodeSet::default();
                 self.restart_election(now, failover, node);

@@ -56,7 +56,14 @@ impl Strategy for Ranking {
         {
             failover.detection = None;
         }
-        let detection = now.detection.and_then(|it| {
+        // A node that the leader has reached all along doubts it for a reason of its own.
+        let is_affected = |it: &Detection| match (failover.cause.problem, failover.previous) {
+            (Problem::CutOff(nodes), Some(leader)) if sim.node(leader).is_up() && sim.node(leader).is_leader() => {
+                (nodes | facts.cut_off_from(leader)).contains(it.process)
+            }
+            _ => true,
+        };
+        let detection = now.detection.filter(is_affected).and_then(|it| {
             if now.step.skipped().is_some() {
                 return Some(Detection::already_electing(it.mark, it.process));
             }

@@ -65,12 +65,6 @@ impl Strategy for Service {
         let lapse = self.lapses.iter().find(|it| Some(it.process) == holder && Some(it.mark) > last.ended);
         let detection = lapse.copied().or(now.detection).or(claim);
         let mut failover = Failover::new(sim, Some(leader), deposed(now, leader, detection), detection);
-        if let Some((Detection { process, mark, .. }, timeout)) =
-            detection.and_then(|it| Some((it, it.means.timeout()?)))
-        {
-            let waited = sim.kernel().simulated_duration(sim.topology().slot(process), timeout);
-            failover.countdown.skewed_by = pace::drift(sim, process, mark.at.saturating_sub(waited));
-        }
         failover.began = claim.map_or(failover.began, |it| it.mark).max(last.ended?);
         Some(failover)
     }
@@ -151,7 +145,6 @@ impl Service {
         if from > failover.countdown.from {
             let counts = |it: ProcessId| it == counter || !it.is_node() && !counter.is_node();
             failover.countdown.from = from;
-            failover.countdown.skewed_by = pace::drift(sim, counter, from.unwrap_or(began));
             failover.countdown.restarted_by =
                 has_restarted.then(|| breaks_since(sim, began, &|a, b| counts(a) && counts(b)));
         }
@@ -173,7 +166,9 @@ fn pass_turn(now: Moment, failover: &mut Failover, holder: Option<(ProcessId, Te
             attempt.term = Some(term);
             return;
         }
-        attempt.faults = breaks_since(sim, since, &|from, to| from == node && (to == node || !to.is_node()));
+        let breaks = breaks_since(sim, since, &|from, to| from == node && (to == node || !to.is_node()));
+        // A fault from after the last renewal was due came too late to matter.
+        attempt.faults = breaks.filter(|it| has_restarted || it.mark.at + sim.failover_rules().heartbeat <= sim.now());
         if let Some(server) = now.step.process.filter(|_| attempt.faults.is_empty()) {
             attempt.faults =
                 (now.rules.explain_timeout)(Wait::new(sim, server, since), node).unwrap_or_default().faults;

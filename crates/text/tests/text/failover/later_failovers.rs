@@ -152,3 +152,22 @@ fn a_node_left_over_from_the_last_election_begins_the_next_with_its_own_timeout(
     assert_tells(&player, &["link between N2 and N3", "N3 timed out"]);
     assert_eq!(player.sim().accounts().failovers()[1].detection.unwrap().mark.at / 1_000, 3_701);
 }
+
+#[test]
+fn only_a_node_that_is_cut_off_notices_that() {
+    let player = play("bully", "at: 1500ms, cut: {from: 5, to: 2}; at: 1600ms, isolate: 1", 3);
+    assert_tells(&player, &["isolated N1", "N1 noticed", "N1 won"]);
+}
+
+#[test]
+fn a_forced_timeout_during_an_election_is_no_failed_attempt() {
+    let player = play("zab", "at: 3s, drop: {from: 5, every: true}; at: 3400ms, timeout_now: 1", 4);
+    assert_eq!(player.sim().accounts().latest_failover().unwrap().defeats().count(), 0);
+}
+
+#[test]
+fn a_lease_that_was_about_to_expire_is_not_blamed_on_a_last_fault() {
+    let script = "at: 3500ms, link: {from: 1, to: S1, latency: 400ms}; at: 9s, heal: true; at: 11500ms, isolate: 1";
+    let text = full_text(&latest(&play("lease, first_leader: 1", script, 13)));
+    assert!(text.contains("had to expire too") && !text.contains("isolated"), "{text}");
+}

@@ -1,6 +1,7 @@
 //! Faults that change when a failover happens, or how long two leaders overlap.
 
 use super::helpers::{assert_tells, full_text, latest, play};
+use conclave_text::failover::RowKind;
 
 #[test]
 fn a_forced_timeout_that_ends_a_wait_is_named() {
@@ -15,15 +16,25 @@ fn a_forced_timeout_of_the_leader_is_no_planned_handover() {
 }
 
 #[test]
-fn messages_that_a_node_missed_before_the_crash_are_named_where_it_notices() {
-    for fault in ["link: {from: 5, to: 1, loss: 100%}", "cut: {from: 5, to: 1}"] {
+fn the_fault_behind_an_earlier_election_is_named_where_that_node_notices() {
+    let player = play("ring", "at: 2500ms, drop: {from: 5, every: true}; at: 4s, isolate: 5", 5);
+    assert_tells(&player, &["isolated leader N5", "N2 continued", "dropped every message", "N2 was already looking"]);
+    for fault in ["link: {from: 5, to: 1, loss: 100%}", "cut: {from: 5, to: 1}", "link: {from: 5, to: 1, latency: 3s}"]
+    {
         let player = play("bully", &format!("at: 1s, {fault}; at: 3s, crash: 5"), 4);
-        let parts = ["crashed leader N5. ", "N1 timed out", "link between N5 and N1", "N1 had already missed"];
+        let parts = ["crashed leader N5. ", "N1 timed out", "link between N5 and N1", "N1 was already looking"];
         assert_tells(&player, &parts);
     }
+}
+
+#[test]
+fn heartbeats_that_a_node_had_missed_are_named_only_on_a_link_that_carries_them() {
+    let player = play("ring", "at: 5500ms, drop: {from: 2, to: 3, every: true}; at: 6500ms, isolate: 5", 8);
+    assert_tells(&player, &["N3 noticed", "dropped every message from N2 to N3", "N3 had already missed"]);
     for node in 2..=3 {
         for cluster in ["ring", "lease, first_leader: 5"] {
-            let unused_link = play(cluster, &format!("at: 1s, cut: {{from: 5, to: {node}}}; at: 3s, crash: 5"), 8);
+            let unused_link =
+                play(cluster, &format!("at: 2500ms, cut: {{from: 5, to: {node}}}; at: 2800ms, isolate: 5"), 8);
             assert!(!full_text(&latest(&unused_link)).contains("link"), "{cluster}");
         }
     }
@@ -90,4 +101,11 @@ fn a_standbys_fast_clock_is_named_when_it_takes_a_running_leaders_lease() {
 fn a_ring_node_that_followed_the_leader_was_not_left_out_of_its_election() {
     let player = play("ring", "at: 2500ms, drop: {from: 5, every: true}; at: 4s, drift: 4, rate: +20%", 5);
     assert_tells(&player, &["dropped every message from N5. N4 didn't hear from N5"]);
+}
+
+#[test]
+fn the_fast_clock_of_the_node_that_times_out_is_named() {
+    let account = latest(&play("raft, first_leader: 1", "at: 1500ms, drift: 3, rate: +20%; at: 1600ms, pause: 1", 3));
+    let row = account.row(RowKind::Detection).unwrap().with_details();
+    assert!(row.starts_with("N3 noticed") && row.contains("run 20% fast, so the countdown ended early"), "{row}");
 }
