@@ -79,3 +79,13 @@ test("Details follows a failover as it plays, and stays while the user seeks bac
   await expect(play.title).toHaveText("Leader N1 crashed");
   await expect(details).toContainText("What it cost");
 });
+
+test("a warning for screen readers ends with its run", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open("#/play/bully");
+  await play.expectLeader();
+  await play.partitionLeaderIntoMinority();
+  await expect(play.alarms).toContainText("Two leaders", { timeout: 30_000 });
+  await play.chooseAlgorithm("zab");
+  await expect(play.alarms).toBeEmpty();
+});

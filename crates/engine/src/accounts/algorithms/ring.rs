@@ -42,7 +42,7 @@ fn successors(sim: &dyn Simulation, node: ProcessId) -> impl DoubleEndedIterator
 }
 
 /// A node gets heartbeats from its nearest predecessor that has them, so this judges each link back to the leader.
-/// The nodes that were skipped on the way count only if the heartbeats would have come through them.
+/// The nodes that were skipped on the way count only if the link around them is at fault, and their own wouldn't have been.
 fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let mut skipped = Vec::new();
     // The ring closed around the higher IDs when it elected this leader.
@@ -67,7 +67,7 @@ fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     }
     let would_have_helped = |&(waiter, _): &(ProcessId, Blame)| {
         let own = Wait { waiter, ..wait }.for_heartbeats(sender);
-        own.zip(certain).is_none_or(|(own, link)| !own.follows_from(&link.faults))
+        link.is_some() && own.zip(certain).is_none_or(|(own, link)| !own.follows_from(&link.faults))
     };
     let detours: Vec<Blame> = skipped.into_iter().filter(would_have_helped).map(|(_, it)| it).collect();
     Blame::together(&detours.into_iter().chain(upstream).chain(link).collect::<Vec<_>>())

@@ -50,6 +50,8 @@ fn a_fault_that_suffices_hides_the_ones_that_only_help() {
 
 #[test]
 fn a_crashed_ring_node_is_named_only_if_the_heartbeats_would_have_come_through_it() {
+    let lossy = "{at: 2s, crash: 1}, {at: 4s, link: {from: 2, to: 3, loss: 75%}}";
+    assert_eq!(named(&play("ring, nodes: 5", lossy, 20), 1), ["link"]);
     let drop = "drop: {from: 5, every: true}";
     for (crashed, fault, cause) in
         [(1, drop, &["drop"][..]), (2, drop, &["drop"]), (2, "link: {from: 1, to: 3, loss: 100%}", &["crash", "link"])]
