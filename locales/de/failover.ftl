@@ -170,7 +170,7 @@ failover-means-timeout =
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
 failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
-failover-means-yielded = Er erfuhr, dass auch { $rival } führt.
+failover-means-yielded = Er erfuhr, dass auch { $rival } die Führung beansprucht.
 failover-means-challenged = Er erfuhr, dass { $rival } mit niedrigerer ID führt, und forderte ihn heraus.
 failover-means-started = Er beginnt gleich nach dem Start eine Wahl.
 failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
@@ -484,6 +484,7 @@ failover-progress-turn =
         [true] { $node } weiß es noch nicht.
        *[false] { $node } ist nicht verfügbar und muss erst ausscheiden.
     }
+failover-progress-persisting = { $node } hat genug Stimmen, aber seine eigene zählt erst, wenn sie auf der Festplatte steht.
 failover-progress-synchronizing = { $node } ist gewählt und muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
 failover-progress-service =
     { $service ->

@@ -170,7 +170,7 @@ failover-means-timeout =
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
 failover-means-message = A message from { $peer } made it look for a new leader.
-failover-means-yielded = It heard that { $rival } leads too.
+failover-means-yielded = It heard { $rival } claim the leadership too.
 failover-means-challenged = It heard that { $rival } leads with a lower ID, and challenged it.
 failover-means-started = It begins an election as soon as it starts.
 failover-means-ordered = It was told to act at once.
@@ -484,6 +484,7 @@ failover-progress-turn =
         [true] { $node } doesn't know yet that it won.
        *[false] { $node } is unavailable, and has to time out too.
     }
+failover-progress-persisting = { $node } has enough votes, but its own counts only once it is on disk.
 failover-progress-synchronizing = { $node } won the vote, and must bring a quorum up to date before it may lead.
 failover-progress-service =
     { $service ->

@@ -44,7 +44,9 @@ impl Teller<'_> {
                 t!("failover-origin-wait", node = self.name(it.process))
             }
             _ if self.failover.is_reunion() => t!("failover-origin-reunion").into(),
-            Some(it) if it.mark.at == since.at => t!("failover-origin-detection", node = self.name(it.process)),
+            Some(it) if it.mark.at == since.at && !self.has_noticed_itself() => {
+                t!("failover-origin-detection", node = self.name(it.process))
+            }
             _ => t!("failover-origin-loss", leader = self.old_leader()),
         })
     }

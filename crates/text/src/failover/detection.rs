@@ -15,7 +15,8 @@ impl Teller<'_> {
         let title = match detection.means {
             Means::AlreadyElecting => t!("failover-continued", node),
             Means::Ordered | Means::Started | Means::Rebalance => t!("failover-acted", node),
-            Means::Rival(_) | Means::SteppedDown(_) if self.failover.is_reunion() => {
+            Means::Rival(_) => t!("failover-gave-way", node, after = self.after(detection.mark)),
+            Means::SteppedDown(_) if self.failover.is_reunion() => {
                 t!("failover-gave-way", node, after = self.after(detection.mark))
             }
             _ if detection.mark.at < self.failover.since.at && detection.means.timeout().is_some() => {

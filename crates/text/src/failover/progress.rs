@@ -44,6 +44,9 @@ impl Teller<'_> {
         let node = attempt.node;
         match joint_tally(&self.sim.inspect(node)) {
             Some(counts) => t!("headline-joint-vote-count", node, counts),
+            None if attempt.votes.len() >= attempt.needed && self.sim.node(node).disk().busy_until > self.sim.now() => {
+                t!("failover-progress-persisting", node)
+            }
             None => t!(
                 "headline-votes-to-lead",
                 in_term = self.words.in_term(attempt.term),

@@ -85,7 +85,9 @@ pub fn slow_takeover(sim: &dyn Simulation, failover: &Failover, winner: ProcessI
         let disk = sim.kernel().cause_of_disk_latency(process).filter(|_| was_awaited);
         let links = [(winner, process), (process, winner)].map(|(from, to)| sim.journal().impairments(from, to));
         let delays = links.into_iter().flatten().filter(|it| {
-            it.effect == Effect::Delayed && it.until > start && (shortest / 2..=longest).contains(&it.delay)
+            matches!(it.effect, Effect::Delayed | Effect::Resent)
+                && it.until > start
+                && (shortest / 2..=longest).contains(&it.delay)
         });
         Faults::of(delays.flat_map(|it| &it.fault).chain(&disk))
     };

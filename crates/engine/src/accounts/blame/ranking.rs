@@ -1,7 +1,7 @@
 //! Why a leader was lost where the highest ID leads. One node's suspicion is enough to start an election.
 
 use super::trail::{late_prompt, reaction_before, trail};
-use super::{Blame, Faults, Wait, explain_suspicion, needed, repairs_since, tenure_start};
+use super::{Blame, Faults, Wait, explain_suspicion, needed, repairs_since, stopping, tenure_start};
 use crate::accounts::Moment;
 use crate::accounts::failover::{Cause, Problem, Silence, higher_ids};
 use crate::sim::facts::StepDownCause;
@@ -25,6 +25,7 @@ pub(super) fn cutting_off(now: Moment, leader: ProcessId, followers: NodeSet) ->
 
 /// Two leaders have met. Names the latest of the repairs between them and of the faults that had blocked or delayed their
 /// messages. Such a fault gives way to the action that undid it. Without any, it names what made one of them skip the other.
+/// If only the rival's old messages are left, it also names what stopped that node.
 pub(super) fn reunion(now: Moment, leader: ProcessId, rival: ProcessId) -> Cause {
     let sim = now.sim;
     let is_end = |node| node == leader || node == rival;
@@ -46,10 +47,12 @@ pub(super) fn reunion(now: Moment, leader: ProcessId, rival: ProcessId) -> Cause
     }
     let problem = if still_leads { Problem::Rival(rival) } else { Problem::FormerRival(rival) };
     let skip = [rival, leader].into_iter().find_map(|it| now.skips.of(it));
-    match skip {
-        Some(blame) if faults.is_empty() => Cause { problem, faults: blame.faults.clone() },
-        _ => Cause { problem, faults: Faults::of(faults.all().last()) },
-    }
+    let mut faults = match skip {
+        Some(blame) if faults.is_empty() => blame.faults.clone(),
+        _ => Faults::of(faults.all().last()),
+    };
+    faults.merge(&stopping(sim, rival));
+    Cause { problem, faults }
 }
 
 /// Why a `leader` that runs and is connected was lost, and who noticed.

@@ -7,7 +7,8 @@ use std::sync::Arc;
 /// A setting that has an effect only once a message meets it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(in crate::sim) enum ConfigKey {
-    Link(ProcessId, ProcessId),
+    LinkLatency(ProcessId, ProcessId),
+    LinkLoss(ProcessId, ProcessId),
     Disk(ProcessId),
     /// The network setting with this key.
     Network(u8),
@@ -25,8 +26,10 @@ impl Kernel {
         if !self.history.is_enabled() {
             return;
         }
-        let previous = self.facts.journal.configured_by.insert(key, self.current_action());
-        self.journal_reversal(previous.flatten());
+        let previous = self.facts.journal.configured_by.insert(key, self.current_action()).flatten();
+        if !self.facts.journal.configured_by.values().any(|it| *it == previous) {
+            self.journal_reversal(previous);
+        }
         // Each lasting delay ends with its messages in flight. If it still applies, the next message renews it.
         for list in self.facts.journal.impairments.values_mut() {
             for impairment in list.iter_mut().filter(|it| it.effect == Effect::Delayed && it.until == Micros::MAX) {
@@ -50,7 +53,7 @@ impl Kernel {
 
     fn cause_of_packet_loss(&self, from: ProcessId, to: ProcessId) -> Culprit {
         self.set_by(
-            self.network.link(from, to).overrides.loss.map(|_| ConfigKey::Link(from, to)),
+            self.network.link(from, to).overrides.loss.map(|_| ConfigKey::LinkLoss(from, to)),
             NetworkConfig::LOSS_KEY,
         )
     }
@@ -110,7 +113,7 @@ impl Kernel {
         } else if transit.min(longest) > self.usual_latency.max(self.network.link(from, to).journaled_transit) {
             let transit = transit.min(longest);
             self.network.link_mut(from, to).journaled_transit = transit;
-            let own = self.network.link(from, to).overrides.latency.map(|_| ConfigKey::Link(from, to));
+            let own = self.network.link(from, to).overrides.latency.map(|_| ConfigKey::LinkLatency(from, to));
             if let fault @ Some(_) = self.set_by(own, NetworkConfig::LATENCY_KEY) {
                 self.impair(link, Effect::Delayed, fault, transit - self.usual_latency, Micros::MAX);
             }

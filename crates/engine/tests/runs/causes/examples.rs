@@ -154,3 +154,15 @@ fn lost_heartbeats_do_not_explain_an_unanswered_challenge() {
         {at: 3s, drop: {kind: heartbeat, from: 3, to: 2, every: true}}";
     assert_eq!(named(&play("bully", script, 5), 1), ["drop", "drop"]);
 }
+
+#[test]
+fn editing_one_setting_of_a_link_takes_no_blame_for_the_other() {
+    for (first, second) in [("loss: 100%", "latency: 15ms"), ("latency: 2s", "loss: 1%")] {
+        let link = "from: 1, to: 2";
+        let script =
+            format!("{{at: 1s, link: {{{link}, {first}}}}}, {{at: 1050ms, link: {{{link}, {first}, {second}}}}}");
+        let player = play("raft, first_leader: 1", &script, 3);
+        let faults = player.sim().accounts().failovers()[1].cause.faults.all();
+        assert_eq!(faults.iter().map(|it| it.mark.at).collect::<Vec<_>>(), [SECOND], "{first}");
+    }
+}

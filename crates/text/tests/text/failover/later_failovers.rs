@@ -171,3 +171,9 @@ fn a_lease_that_was_about_to_expire_is_not_blamed_on_a_last_fault() {
     let text = full_text(&latest(&play("lease, first_leader: 1", script, 13)));
     assert!(text.contains("had to expire too") && !text.contains("isolated"), "{text}");
 }
+
+#[test]
+fn a_crashed_rivals_old_messages_are_blamed_on_the_link_and_the_crash() {
+    let player = play("bully", "at: 2s, link: {from: 5, to: 4, latency: 900ms}; at: 5s, crash: 5", 10);
+    assert_tells(&player, &["link between N5 and N4", "crashed N5", "old messages", "N4 gave way"]);
+}

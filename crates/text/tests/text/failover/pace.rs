@@ -1,7 +1,7 @@
 //! Faults that change when a failover happens, or how long two leaders overlap.
 
-use super::helpers::{assert_tells, full_text, latest, play};
-use conclave_text::failover::RowKind;
+use super::helpers::{assert_tells, full_text, latest, play, words};
+use conclave_text::failover::{RowKind, tell};
 
 #[test]
 fn a_forced_timeout_that_ends_a_wait_is_named() {
@@ -108,4 +108,18 @@ fn the_fast_clock_of_the_node_that_times_out_is_named() {
     let account = latest(&play("raft, first_leader: 1", "at: 1500ms, drift: 3, rate: +20%; at: 1600ms, pause: 1", 3));
     let row = account.row(RowKind::Detection).unwrap().with_details();
     assert!(row.starts_with("N3 noticed") && row.contains("run 20% fast, so the countdown ended early"), "{row}");
+}
+
+#[test]
+fn a_lossy_link_that_the_next_client_had_to_resend_over_is_named() {
+    let player = play("zookeeper", "at: 2s, link: {from: 2, to: S1, loss: 100%}; at: 2500ms, crash: S3", 10);
+    let account = tell(&words(&player), player.sim(), &player.sim().accounts().failovers()[1]);
+    assert!(full_text(&account).contains("(100% packet loss), so the takeover took longer"), "{account:?}");
+}
+
+#[test]
+fn a_candidate_with_enough_votes_is_said_to_wait_for_its_disk() {
+    let script =
+        "at: 1s, slow_disk: 2, time: [400ms, 500ms]; at: 1s, slow_disk: 3, time: [400ms, 500ms]; at: 2s, crash: 1";
+    assert_tells(&play("raft, first_leader: 1", script, 10), &["N2 has enough votes, but its own counts only"]);
 }

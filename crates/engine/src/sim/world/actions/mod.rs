@@ -100,8 +100,13 @@ impl<P: Protocol> World<P> {
             Fault::Heal => self.heal(),
             Fault::ConfigureLink { from, to, both, config } => {
                 for (from, to) in self.resolve_links(from, to, both)? {
-                    self.kernel.network.link_mut(from, to).overrides = config;
-                    self.kernel.journal_config_change(ConfigKey::Link(from, to));
+                    let old = std::mem::replace(&mut self.kernel.network.link_mut(from, to).overrides, config);
+                    if old.latency != config.latency {
+                        self.kernel.journal_config_change(ConfigKey::LinkLatency(from, to));
+                    }
+                    if old.loss != config.loss {
+                        self.kernel.journal_config_change(ConfigKey::LinkLoss(from, to));
+                    }
                 }
                 self.kernel.changes.network = true;
                 Ok(())
