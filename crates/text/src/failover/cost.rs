@@ -125,14 +125,17 @@ impl Teller<'_> {
         }
     }
 
+    /// When the two leaders that the win created were down to one. The winner can be the one that gave way.
+    fn overlap_end(&self) -> Option<Micros> {
+        let from = self.failover.win.as_ref()?.mark.at;
+        self.sim.facts().overlaps().all().iter().rfind(|it| it.from <= from)?.until.filter(|&end| end >= from)
+    }
+
     /// For how long there were two leaders, once that is over.
     fn describe_overlap(&self, cost: &Cost) -> Option<String> {
         let lingered = || {
-            let from = self.failover.win.as_ref()?.mark.at;
-            let overlaps = self.sim.facts().overlaps().all();
-            // The winner can be the one that gives way.
-            let end = overlaps.iter().rfind(|it| it.from <= from).and_then(|it| it.until).filter(|&end| end >= from);
-            Some((from, cost.lingering?.until?.min(end.unwrap_or(Micros::MAX))))
+            let until = cost.lingering?.until.into_iter().chain(self.overlap_end()).min()?;
+            Some((self.failover.win.as_ref()?.mark.at, until))
         };
         let end = self.failover.period().until.unwrap_or(self.sim.now());
         let time = match cost.ended_overlap {
@@ -158,6 +161,9 @@ impl Teller<'_> {
         };
         let leader = tenure.process;
         let Some(until) = tenure.until else {
+            if self.overlap_end().is_some() && self.sim.node(leader).is_working() && !self.sim.has_terms() {
+                return None;
+            }
             let rejected_by = self.sim.inspect(leader).rejected_by;
             let state = match self.sim.node(leader) {
                 node if !node.is_working() => "paused",

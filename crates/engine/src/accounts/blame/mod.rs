@@ -2,11 +2,12 @@
 //! be irrelevant. The rules are estimates. Their thresholds were tuned against a test that checks both by replay.
 //!
 //! 1. If the leader is stopped or disconnected, [`failure`] names the crashes, pauses and cuts that make it so (`breaks`).
+//!    If it has met a rival in a ranking, that is `ranking::reunion`.
 //! 2. Otherwise, `deposed` in `quorum`, `ranking` or `service` finds the processes that gave up on it, and asks why
 //!    (`suspicions`). Most have obeyed an action (`orders`), or missed messages that a fault kept away (`silence`).
 //!    After an earlier failover, a node may also have been left out of its election (`skips`), or have acted on an old
 //!    message (`trail`).
-//! 3. The strategies can add to that cause:
+//! 3. The strategies can amend that cause with:
 //!    - another failure of the leader ([`amend`], `service::crashed_while_blocked`),
 //!    - an earlier fault that would soon have deposed it anyway ([`head_start`]),
 //!    - a change of the voters (`quorum::reconfiguration` and `removal`),
@@ -15,7 +16,7 @@
 //!
 //!    They [`revise`] it if the leader recovers, and other faults then depose it.
 //!
-//! `pace` names the faults that only changed the timing. They are told in other rows, and are no part of the cause.
+//! `pace` names the faults that only changed the timing. They are told in other rows, unless the cause has them too.
 //!
 //! Two processes are *connected* if both run and neither direction of their link is cut or in TCP's backoff. Packet loss, dropped messages
 //! and delays never disconnect them, however severe, and so lead to step 2. A leader is *disconnected* if it isn't

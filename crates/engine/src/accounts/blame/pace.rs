@@ -77,17 +77,21 @@ fn missed_heartbeats(now: Moment, wait: Wait, leader: ProcessId, until: Micros) 
 pub fn slow_takeover(sim: &dyn Simulation, failover: &Failover, winner: ProcessId) -> Faults {
     let campaign = failover.leading_attempt().filter(|it| it.asks_for.is_some());
     let start = campaign.map(|it| it.began).or(failover.election_start()).map_or(sim.now(), |it| it.at);
-    let (shortest, longest) = ((sim.now() - failover.since.at) / 5, sim.now() - start);
+    let shortest = (sim.now() - failover.since.at) / 5;
     let slowdowns = |process: ProcessId| {
+        // A server's detection counts only once it is on disk.
+        let has_detected = !process.is_node() && failover.detection.is_some_and(|it| it.process == process);
+        let disk_start = if has_detected { failover.since.at } else { start };
         let runtime = &sim.kernel().runtimes[sim.topology().slot(process)];
         let (write, _) = runtime.disk.latency.unwrap_or(sim.network().config.disk_latency);
-        let was_awaited = runtime.disk_free_at >= start + write && (shortest..=longest).contains(&write);
+        let was_awaited =
+            runtime.disk_free_at >= disk_start + write && (shortest..=sim.now() - disk_start).contains(&write);
         let disk = sim.kernel().cause_of_disk_latency(process).filter(|_| was_awaited);
         let links = [(winner, process), (process, winner)].map(|(from, to)| sim.journal().impairments(from, to));
         let delays = links.into_iter().flatten().filter(|it| {
             matches!(it.effect, Effect::Delayed | Effect::Resent)
                 && it.until > start
-                && (shortest / 2..=longest).contains(&it.delay)
+                && (shortest / 2..=sim.now() - start).contains(&it.delay)
         });
         Faults::of(delays.flat_map(|it| &it.fault).chain(&disk))
     };

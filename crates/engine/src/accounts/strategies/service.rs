@@ -1,4 +1,4 @@
-//! Leases, the ZooKeeper recipe and Kafka. A leader is lost once it can't renew its place at the service.
+//! Leases, the ZooKeeper recipe and Kafka. A leader is lost once it stops, is disconnected, steps down or is dismissed.
 
 use super::Strategy;
 use crate::accounts::Moment;

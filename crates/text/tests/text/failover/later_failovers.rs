@@ -177,3 +177,11 @@ fn a_crashed_rivals_old_messages_are_blamed_on_the_link_and_the_crash() {
     let player = play("bully", "at: 2s, link: {from: 5, to: 4, latency: 900ms}; at: 5s, crash: 5", 10);
     assert_tells(&player, &["link between N5 and N4", "crashed N5", "old messages", "N4 gave way"]);
 }
+
+#[test]
+fn an_overlap_is_over_once_the_winner_has_given_way() {
+    let player = play("bully", "at: 1s, link: {from: 5, to: 4, latency: 900ms}; at: 1020ms, cut: {from: 5, to: 1}", 6);
+    let sim = player.sim();
+    let text = full_text(&tell(&words(&player), sim, &sim.accounts().failovers()[1]));
+    assert!(text.contains("Two nodes led at once for 563 ms") && !text.contains("still acts"), "{text}");
+}

@@ -123,3 +123,17 @@ fn a_candidate_with_enough_votes_is_said_to_wait_for_its_disk() {
         "at: 1s, slow_disk: 2, time: [400ms, 500ms]; at: 1s, slow_disk: 3, time: [400ms, 500ms]; at: 2s, crash: 1";
     assert_tells(&play("raft, first_leader: 1", script, 10), &["N2 has enough votes, but its own counts only"]);
 }
+
+#[test]
+fn the_slow_disk_of_the_server_that_ends_the_session_is_named() {
+    let player = play("zookeeper, seed: 3", "at: 3s, slow_disk: S2, time: 3s; at: 5s, crash: 1", 20);
+    assert_tells(&player, &["disk latency on S2", "the takeover took longer"]);
+}
+
+#[test]
+fn a_slow_disk_is_not_blamed_for_a_defeat_that_came_before_any_vote_was_due() {
+    let script =
+        "at: 2s, link: {from: 1, to: 2, latency: 50ms}; at: 2200ms, crash: 1; at: 2400ms, slow_disk: 2, time: 400ms";
+    let player = play("paxos, first_leader: 1", script, 3);
+    assert_tells(&player, &["N2 failed to win ballot 2·N2. N5's higher ballot overtook N2's."]);
+}
