@@ -31,7 +31,7 @@ fn restarts(sim: &dyn Simulation, step: &Step) -> bool {
     })
 }
 
-/// A server that gives up on the old leader after such a vote has chosen it again in vain.
+/// A server that gives up on the old leader after such a vote has chosen a leader that is gone.
 fn has_voted_since_last_tenure(sim: &dyn Simulation, step: &Step) -> bool {
     let Some(end) = sim.facts().tenures().last().and_then(|it| it.until) else { return false };
     let mut since = sim.journal().reactions().rev().take_while(|it| it.mark.at >= end);

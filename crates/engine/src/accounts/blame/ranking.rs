@@ -103,7 +103,7 @@ pub fn deposed(now: Moment, leader: ProcessId) -> (Cause, Option<Detection>) {
     (cause, detection)
 }
 
-/// A node can call elections in vain until another fault completes the `cause`. Its `first` suspicion then gives way to
+/// A node can keep calling elections that change nothing, until another fault completes the `cause`. Its `first` suspicion then gives way to
 /// the one that began the deciding election.
 fn repeated_suspicion(now: Moment, first: Detection, cause: &Cause) -> Option<Detection> {
     let last_fault = cause.faults.all().last().map(|it| it.mark).filter(|&mark| mark > first.mark)?;
