@@ -60,6 +60,9 @@ impl Kernel {
 
     #[inline(never)]
     pub(in crate::sim) fn journal_random_loss(&mut self, flight: Flight) {
+        if !self.history.is_enabled() {
+            return;
+        }
         let MessageRef { from, to, .. } = flight.message;
         let rate = self.network.link(from, to).overrides.loss.unwrap_or(self.network.config.loss);
         self.journal_loss(Loss { flight, fault: self.cause_of_packet_loss(from, to), rate });
@@ -123,6 +126,9 @@ impl Kernel {
     /// Records that a lost packet keeps a link waiting for `delay` in all, until the time `until`.
     #[inline(never)]
     pub(in crate::sim) fn journal_resend(&mut self, from: ProcessId, to: ProcessId, delay: Micros, until: Micros) {
+        if !self.history.is_enabled() {
+            return;
+        }
         if self.network.is_blocked(from, to) {
             let both_ways =
                 [(from, to), (to, from)].into_iter().flat_map(|(a, b)| self.facts.journal.impairments(a, b));
@@ -141,6 +147,9 @@ impl Kernel {
 
     /// Records that a message to `to` has to wait for the disk of its sender.
     pub(in crate::sim) fn journal_disk_wait(&mut self, slot: usize, to: ProcessId) {
+        if !self.history.is_enabled() {
+            return;
+        }
         let from = self.topology.process_at(slot);
         if let fault @ Some(_) = self.cause_of_disk_latency(from) {
             let until = self.runtimes[slot].disk_free_at;
