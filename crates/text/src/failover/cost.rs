@@ -125,7 +125,7 @@ impl Teller<'_> {
         }
     }
 
-    /// When the two leaders that the win created were down to one. The winner can be the one that gave way.
+    /// When the overlap that began with the win ended. Either leader may have stepped down.
     fn overlap_end(&self) -> Option<Micros> {
         let from = self.failover.win.as_ref()?.mark.at;
         self.sim.facts().overlaps().all().iter().rfind(|it| it.from <= from)?.until.filter(|&end| end >= from)

@@ -52,7 +52,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
     with_names(sim, t!("failover-phase", phase, nodes))
 }
 
-/// Whether the leader that worked during a failover can be another one than the lost leader in its old tenure.
+/// Whether any leadership during the failover may belong to another tenure than the lost one.
 fn has_other_leaders(sim: &dyn Simulation, failover: &Failover) -> bool {
     let tenures = sim.facts().tenures();
     let next = tenures.get(tenures.partition_point(|it| it.from <= failover.began.at));

@@ -42,7 +42,7 @@ fn successors(sim: &dyn Simulation, node: ProcessId) -> impl DoubleEndedIterator
 }
 
 /// A node gets heartbeats from its nearest predecessor that has them, so this judges each link back to the leader.
-/// The nodes that were skipped on the way count only if the link around them is at fault, and their own wouldn't have been.
+/// A skipped node is blamed only if the link that bypasses it has failed, and the node could have relayed the heartbeats.
 fn explain_timeout(wait: Wait, leader: ProcessId) -> Option<Blame> {
     let mut skipped = Vec::new();
     // The ring closed around the higher IDs when it elected this leader.

@@ -79,7 +79,7 @@ pub fn slow_takeover(sim: &dyn Simulation, failover: &Failover, winner: ProcessI
     let start = campaign.map(|it| it.began).or(failover.election_start()).map_or(sim.now(), |it| it.at);
     let shortest = (sim.now() - failover.since.at) / 5;
     let slowdowns = |process: ProcessId| {
-        // A server's detection counts only once it is on disk.
+        // A server reports an expiry only after writing it to disk, so the wait can precede the detection.
         let has_detected = !process.is_node() && failover.detection.is_some_and(|it| it.process == process);
         let disk_start = if has_detected { failover.since.at } else { start };
         let runtime = &sim.kernel().runtimes[sim.topology().slot(process)];

@@ -103,8 +103,8 @@ pub fn deposed(now: Moment, leader: ProcessId) -> (Cause, Option<Detection>) {
     (cause, detection)
 }
 
-/// A node can keep calling elections that change nothing, until another fault completes the `cause`. Its `first` suspicion then gives way to
-/// the one that began the deciding election.
+/// The suspicion that started the deciding election, if the `cause` has a fault from after the `first` suspicion.
+/// Until that fault, the node's elections left the leader in place.
 fn repeated_suspicion(now: Moment, first: Detection, cause: &Cause) -> Option<Detection> {
     let last_fault = cause.faults.all().last().map(|it| it.mark).filter(|&mark| mark > first.mark)?;
     trail(now.sim, now.step.process?, last_fault.at).last()?.suspicion.filter(|it| it.mark > last_fault)

@@ -36,7 +36,8 @@ pub struct Failover {
     /// The moment from which its times count: the fault that completed the cause. If that fault is older than the
     /// tenure, or if there is none, it is the start of the silence that a node noticed.
     pub since: Mark,
-    /// When the leader was lost, or when the election began that a rival won beside it. That is after `since` if the leader was healthy.
+    /// When the leader was lost. That is after `since` if the leader was healthy. If a rival won before the leader
+    /// stepped down, it is the start of that rival's election.
     pub began: Mark,
     pub cause: Cause,
     pub detection: Option<Detection>,

@@ -56,7 +56,7 @@ impl Strategy for Ranking {
         {
             failover.detection = None;
         }
-        // A node that the leader has reached all along doubts it for a reason of its own.
+        // Ignore nodes that can still hear the leader, because their timeouts have another cause.
         let is_affected = |it: &Detection| match (failover.cause.problem, failover.previous) {
             (Problem::CutOff(nodes), Some(leader)) if sim.node(leader).is_up() && sim.node(leader).is_leader() => {
                 (nodes | facts.cut_off_from(leader)).contains(it.process)

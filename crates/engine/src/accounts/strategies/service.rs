@@ -167,7 +167,7 @@ fn pass_turn(now: Moment, failover: &mut Failover, holder: Option<(ProcessId, Te
             return;
         }
         let breaks = breaks_since(sim, since, &|from, to| from == node && (to == node || !to.is_node()));
-        // A fault from after the last renewal was due came too late to matter.
+        // Ignore faults from the last renewal interval. The lease or session would have expired without them.
         attempt.faults = breaks.filter(|it| has_restarted || it.mark.at + sim.failover_rules().heartbeat <= sim.now());
         if let Some(server) = now.step.process.filter(|_| attempt.faults.is_empty()) {
             attempt.faults =
