@@ -104,6 +104,7 @@ common-event-refused = { $at } lehnt die Anfrage des Clients ab: { $why }.
 common-event-unknown = { $at } meldet dem Client, dass der Ausgang unbekannt ist: { $why }.
 common-event-write_lost = Der Schreibzugriff „{ $value }“ ist verloren. Er wurde dem Client bestätigt, aber kein Knoten hat ihn mehr.
 common-event-write_lost-led = Der Schreibzugriff „{ $value }“ ist verloren. Er wurde dem Client bestätigt, fehlt aber beim Leader { $at }.
+common-event-write_discarded = Der Schreibzugriff „{ $value }“ wird verworfen. Die App hat keine Bestätigung dafür erhalten.
 common-event-write_found = Der verlorene Schreibzugriff „{ $value }“ taucht wieder auf, weil { $at } ihn noch hat und jetzt Leader ist.
 
 ## The leader's workload

@@ -59,8 +59,8 @@ design-progress =
 design-orders-safe = Keine bestätigte Bestellung fehlt oder ist doppelt.
 design-orders-lost =
     { $count ->
-        [one] Dem neuen Primary fehlt { $count } bestätigte Bestellung.
-       *[other] Dem neuen Primary fehlen { $count } bestätigte Bestellungen.
+        [one] Die Datenbank hat { $count } bestätigte Bestellung verloren.
+       *[other] Die Datenbank hat { $count } bestätigte Bestellungen verloren.
     }
 design-orders-duplicated =
     { $count ->

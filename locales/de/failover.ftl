@@ -505,11 +505,21 @@ failover-cost-patroni-earlier = { $node } fehlten außerdem { $time } an Schreib
 failover-cost-corrupted = Der Store wurde beschädigt.
 failover-cost-fenced = Fencing verhinderte jeden Schaden.
 failover-cost-split-brain = Mehr als ein Leader kann schreiben.
-failover-cost-outage =
-    { $has_quorums ->
-        [true] { $time } lang war kein Commit möglich.
-       *[false] { $time } lang arbeitete kein Leader.
+failover-cost-outage = { $time } lang arbeitete kein Leader.
+failover-cost-writes =
+    { $is_total ->
+        [true] Insgesamt { $time } lang war kein Commit möglich.
+       *[false] { $time } lang war kein Commit möglich.
     }
+failover-cost-writes-continue = Als der Leader verloren ging, waren Commits noch blockiert.
+failover-cost-stalled = Commits sind weiterhin blockiert.
+failover-cost-stall = In den letzten { $time } führte { $leader } ohne Commits: { $margin }.
+failover-cost-missed-runs =
+    { $count ->
+        [one] ein geplanter Lauf fiel aus
+       *[other] { $count } geplante Läufe fielen aus
+    }
+failover-cost-outage-and-missed = { $outage }, und { $missed }.
 failover-cost-no-outage = Es gab keinen Ausfall.
 failover-cost-overwritten =
     { $count ->
@@ -533,6 +543,8 @@ failover-cost-lingers =
         [backoff] { $leader } hält sich noch für den Leader: Die Verbindungen stehen wieder, aber TCP hat noch nicht neu gesendet.
         [writing] { $leader } handelt weiter als Leader, und nichts hält ihn auf.
         [fenced] { $leader } hält sich noch für den Leader, aber Fencing stoppt seine Schreibvorgänge.
+        [unique] { $leader } hält sich noch für den Leader, aber der eindeutige Schlüssel verhindert doppelte Läufe.
+        [idempotent] { $leader } hält sich noch für den Leader, aber der Idempotenzschlüssel verhindert eine zweite Belastung.
         [rejected] { $leader } wird von { $nodes } abgelehnt, tritt aber erst zurück, wenn eine Mehrheit ablehnt.
        *[powerless] { $leader } hält sich noch für den Leader, kann aber nichts committen.
     }
@@ -586,3 +598,57 @@ failover-phase =
 failover-lingering = { $node } hält sich noch für den Leader
 failover-lingering-short = auch { $node }
 failover-not-to-scale = ohne Maßstab
+timeline-writes-blocked = Commits blockiert
+timeline-writes-blocked-for = Commits blockiert: { $time }
+
+## A stall: the leader stays, but no write can commit
+
+stall-label-lack = Was fehlte
+stall-label-outlook = Was es beenden würde
+stall-label-end = Was es beendete
+stall-outcome = Commits nach { $time } wieder möglich
+stall-leader-stayed =
+    { $database ->
+        [true] { $leader } blieb Primary.
+       *[false] { $leader } blieb Leader.
+    }
+stall-rule =
+    { $kind ->
+        [majority] Ein Commit braucht eine Mehrheit, die den Eintrag gespeichert hat.
+        [in_sync_replica] Mit acks=all braucht ein Commit jedes In-Sync-Replikat (ISR).
+        [min_isr] Mit weniger In-Sync-Replikaten als min.insync.replicas lehnt der Leader Schreibvorgänge ab.
+        [standby] Im synchronen Modus braucht ein Commit die Bestätigung des Standbys.
+       *[leader] Während einer Übergabe lehnt ein Leader Schreibvorgänge ab.
+    }
+stall-outlook =
+    { $kind ->
+        [majority] Ein Leader muss wieder eine Mehrheit erreichen.
+        [in_sync_replica] Entweder kommen wieder Fetches von { $nodes }, oder die ISR schrumpft.
+        [last_replica] Ein Replikat muss zurückkehren, denn ohne { $nodes } läge die ISR unter dem Minimum.
+        [min_isr] Genug Replikate müssen aufholen und der ISR wieder beitreten.
+        [standby] { $nodes } muss sich wieder verbinden, oder Patroni ersetzt oder streicht den Standby.
+       *[leader] { $nodes } muss übernehmen, oder die Übergabe läuft ab.
+    }
+stall-returned =
+    { $kind ->
+        [in_sync_replica] Von { $nodes } kamen wieder Fetches
+        [min_isr] Die ISR enthielt wieder { $nodes }
+        [standby] { $nodes } verband sich wieder
+       *[majority] { $leader } erreichte { $nodes } wieder
+    }
+stall-dropped =
+    { $kind ->
+        [in_sync_replica] Der Controller entfernte { $nodes } aus der ISR
+        [standby] Patroni strich { $nodes } als Standby
+        [leader] { $leader } gab die Übergabe auf
+       *[other] { $leader } brauchte { $nodes } nicht mehr
+    }
+stall-left-isr =
+    { $lagged ->
+        [true] { $leader } beantragte das nach Ablauf von replica.lag.time.max.ms.
+       *[false] Das tut er, wenn die Session eines Brokers endet.
+    }
+stall-new-standby = { $nodes } trat an seine Stelle.
+stall-no-standby = { $leader } arbeitete ohne synchronen Standby weiter.
+stall-leader-lost = Ein Failover begann, bevor Commits wieder möglich waren
+stall-waiting = Warten auf neue Commits

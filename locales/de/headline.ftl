@@ -192,3 +192,52 @@ headline-cut-off =
 headline-commits-wait = Commits warten, bis Patroni den synchronen Standby { $node } ersetzt oder austrägt.
 headline-standby = Nur der synchrone Standby { $node } kann übernehmen.
 headline-no-standby = Es gibt gerade keinen synchronen Standby, also ist kein Failover möglich.
+
+## Whether a write could commit
+
+writes-status =
+    { $can_commit ->
+        [true] Commits sind möglich
+       *[false] Commits sind blockiert
+    }: { $margin }.
+writes-status-unreachable = { $leader } könnte committen, ist aber von der App getrennt.
+writes-margin-leaderless =
+    { $database ->
+        [true] kein Knoten arbeitet als Primary
+       *[false] kein Knoten arbeitet als Leader
+    }
+writes-margin-new-leader = { $leader } hat seine Follower noch nicht erreicht
+writes-margin-group = höchstens { $has } von { $total } Stimmberechtigten erreichen einander, eine Mehrheit sind { $needs }
+writes-margin-majority =
+    { $past ->
+        [true] { $leader } erreichte { $has } von { $total } Stimmberechtigten und brauchte { $needs }
+       *[false] { $leader } erreicht { $has } von { $total } Stimmberechtigten und braucht { $needs }
+    }
+writes-margin-handover =
+    { $past ->
+        [true] { $leader } übergab an { $node }
+       *[false] { $leader } übergibt an { $node }
+    }
+writes-margin-replica =
+    { $past ->
+        [true] { $leader } wartete auf { $nodes } in der ISR
+       *[false] { $leader } wartet auf { $nodes } in der ISR
+    }
+writes-margin-isr =
+    die ISR { $past ->
+        [true] hatte
+       *[false] hat
+    } { $has ->
+        [one] ein Replikat
+       *[other] { $has } Replikate
+    }{ $is_short ->
+        [true] , weniger als das Minimum von { $needs }
+       *[false] , das Minimum ist { $needs }
+    }
+writes-margin-no-standby =
+    { $past ->
+        [true] { $leader } wartete auf seinen Standby { $nodes }
+       *[false] { $leader } wartet auf seinen Standby { $nodes }
+    }
+writes-margin-standby = der synchrone Standby { $nodes } ist verbunden
+writes-margin-alone = { $leader } wartet auf kein Replikat

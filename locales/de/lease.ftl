@@ -87,6 +87,7 @@ lease-report-ended_lease = Der Lease-Dienst ({ $at }) lässt die Lease von N{ $n
 lease-event-in_jeopardy = Die Session von { $at } ist gefährdet, deshalb unterbricht er seine Arbeit.
 lease-report-chose_standby = { $at } macht N{ $n0 } zu seinem synchronen Standby.
 lease-report-has_no_standby = { $at } läuft ohne synchronen Standby weiter.
+lease-report-standby_acknowledged = Der synchrone Standby von { $at } bestätigt einen Schreibzugriff.
 lease-report-in_failsafe = { $at } bleibt im Failsafe-Modus Primary, weil jedes Mitglied geantwortet hat.
 
 ## Reasons
@@ -118,6 +119,9 @@ lease-reason-tries_until_its_deadline = er hält die Lease nicht mehr, versucht 
 lease-reason-holds_no_lease = er hält die Lease nicht
 lease-reason-ordered_to = er wurde zum Rücktritt aufgefordert
 lease-reason-keeps_no_values = die Daten liegen im Store, nicht bei den Kandidaten
+lease-reason-is_read_only = seine Datenbank ist schreibgeschützt
+lease-reason-outcome_unknown = er verlor die Rolle als Primary, bevor sein Standby den Schreibzugriff bestätigt hatte
+lease-reason-reads_not_simulated = Lesezugriffe auf die Datenbank werden nicht simuliert
 lease-reason-nothing_to_do = es gibt nichts zu tun
 lease-reason-somebody_is_paused = ein Knoten ist pausiert oder wurde gerade erst fortgesetzt
 lease-reason-clocks_differ_too_much = die Uhrendrift übersteigt die Sicherheitsmarge der Lease
@@ -177,6 +181,7 @@ lease-setting-track_replicas = Replikate verfolgen
 lease-setting-wal_sender_timeout = PostgreSQL: wal_sender_timeout
 lease-setting-wal_rate = WAL-Rate (Bytes/s)
 lease-setting-track_lifecycle = Lebenszyklus verfolgen
+lease-setting-accept_requests = Schreibzugriffe von Clients annehmen
 lease-setting-use_pg_rewind = Patroni: use_pg_rewind
 lease-preset-quick = Schnell (Demo)
 lease-preset-kubernetes = Kubernetes (15, 10, 2 s)

@@ -457,7 +457,6 @@ ledger-total-duplicate-jobs =
         [one] { $count } Job lief doppelt
        *[other] { $count } Jobs liefen doppelt
     }
-ledger-total-skipped-jobs = { $count } nie gestartet
 ledger-total-unfinished-jobs = { $count } nie beendet
 ledger-stale-leader = { $node } hielt sich nach seiner Ablösung noch { $duration } lang für den Leader.
 

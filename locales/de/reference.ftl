@@ -158,6 +158,7 @@ lease-setting-track_replicas-hint = Simuliert Patronis Member-Keys, WAL-Streamin
 lease-setting-wal_sender_timeout-hint = Wie lange der Primary eine stumme Replikationsverbindung offen hält. 0 bedeutet unbegrenzt.
 lease-setting-wal_rate-hint = Wie schnell der Primary WAL schreibt und damit ein Replikat zurückfällt, das nicht streamt.
 lease-setting-track_lifecycle-hint = Simuliert, wie ein Patroni-Knoten startet, herabgestuft wird und wieder beitritt, sofern Replikate verfolgt werden. Andernfalls antwortet ein Agent schon vor dem ersten Kontakt zum Dienst, das Herabstufen braucht keine Zeit, und ein abgewichener Knoten wird immer zurückgesetzt.
+lease-setting-accept_requests-hint = Ein Patroni-Primary nimmt Schreibzugriffe von Clients an und repliziert sie, sofern Replikate verfolgt werden. Andernfalls kann nur die App schreiben.
 lease-setting-use_pg_rewind-hint = Ein Knoten mit abgewichener Timeline verwirft sein überzähliges WAL, damit er dem neuen Primary folgen kann.
 
 ## Who can be elected, and the outcomes of Figure 8

@@ -158,6 +158,7 @@ system-note-step =
         [late] schreibt zu spät
         [lock] wartet auf Lock
         [hold] hält den Lock
+        [stale] glaubt, den Lock zu halten
         [standby] in Bereitschaft
        *[wait] wartet auf Lauf
     }
@@ -227,13 +228,36 @@ system-phase-short =
         [search] { $time } Suche
        *[retry] { $time } Retry
     }
-system-cost-invoice = Der Kunde wurde für { $item } mehrfach belastet.
+system-cost-charges =
+    { $is_invoice ->
+        [true] { $count ->
+            [one] Eine Rechnung wurde
+           *[other] { $count } Rechnungen wurden
+        }
+       *[false] { $count ->
+            [one] Eine Zahlung wurde
+           *[other] { $count } Zahlungen wurden
+        }
+    } mehrfach ausgeführt{ $is_listed ->
+        [true] { " " }(Nr. { $list }).
+       *[false] .
+    }
+system-cost-late =
+    { $count ->
+        [one] Eine Rechnung war verspätet.
+       *[other] { $count } Rechnungen waren verspätet.
+    }
 system-cost-duplicates =
     { $count ->
         [one] Ein Retry hat { $count } Write doppelt ausgeführt.
        *[other] Retries haben { $count } Writes doppelt ausgeführt.
     }
-system-cost-outage = Die App erhielt { $time } lang keine Bestätigung.
+system-cost-outage =
+    { $count ->
+        [0] Die App erhielt { $time } lang keine Bestätigung.
+        [one] Die App erhielt { $time } lang keine Bestätigung und gab eine Anfrage auf.
+       *[other] Die App erhielt { $time } lang keine Bestätigung und gab { $count } Anfragen auf.
+    }
 
 ## Events
 

@@ -207,3 +207,8 @@ rule-r31c-source = etcd/raft; raft-rs, src/raft.rs
 why-current-state = Zustand des Clusters
 why-stalled = Das muss sich ändern, bevor ein Knoten gewinnen kann.
 why-question-lost-writes = Warum gingen bestätigte Schreibvorgänge verloren?
+why-question-stall =
+    { $past ->
+        [true] Warum waren Commits blockiert?
+       *[false] Warum sind Commits blockiert?
+    }

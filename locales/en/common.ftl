@@ -121,6 +121,7 @@ common-event-refused = { $at } rejects the client's request: { $why }.
 common-event-unknown = { $at } tells the client that the outcome is unknown: { $why }.
 common-event-write_lost = The write "{ $value }" is lost. The client received an acknowledgment, but no node has the write anymore.
 common-event-write_lost-led = The write "{ $value }" is lost. The client received an acknowledgment, but leader { $at } doesn't have the write.
+common-event-write_discarded = The write "{ $value }" is discarded. No confirmation of it reached the app.
 common-event-write_found = The lost write "{ $value }" reappears because the new leader, { $at }, still has a copy.
 
 ## The leader's workload

@@ -59,8 +59,8 @@ design-progress =
 design-orders-safe = No confirmed order is lost or duplicated.
 design-orders-lost =
     { $count ->
-        [one] The new primary lacks { $count } confirmed order.
-       *[other] The new primary lacks { $count } confirmed orders.
+        [one] The database has lost { $count } confirmed order.
+       *[other] The database has lost { $count } confirmed orders.
     }
 design-orders-duplicated =
     { $count ->

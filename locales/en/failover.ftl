@@ -505,11 +505,21 @@ failover-cost-patroni-earlier = { $node } also lacked { $time } of writes from e
 failover-cost-corrupted = The store was corrupted.
 failover-cost-fenced = Fencing prevented any damage.
 failover-cost-split-brain = More than one leader can write.
-failover-cost-outage =
-    { $has_quorums ->
-        [true] No write could commit for { $time }.
-       *[false] The cluster was leaderless for { $time }.
+failover-cost-outage = The cluster was leaderless for { $time }.
+failover-cost-writes =
+    { $is_total ->
+        [true] No write could commit for { $time } in total.
+       *[false] No write could commit for { $time }.
     }
+failover-cost-writes-continue = Writes were still blocked when the leader was lost.
+failover-cost-stalled = Writes have not resumed.
+failover-cost-stall = For the last { $time }, { $leader } led but couldn't commit: { $margin }.
+failover-cost-missed-runs =
+    { $count ->
+        [one] one scheduled run was missed
+       *[other] { $count } scheduled runs were missed
+    }
+failover-cost-outage-and-missed = { $outage }, and { $missed }.
 failover-cost-no-outage = There was no outage.
 failover-cost-overwritten =
     { $count ->
@@ -533,6 +543,8 @@ failover-cost-lingers =
         [backoff] { $leader } still thinks it leads: its links have healed, but TCP has yet to retransmit.
         [writing] { $leader } still acts as leader, and nothing stops it.
         [fenced] { $leader } still thinks it leads, but fencing stops its writes.
+        [unique] { $leader } still thinks it leads, but the unique key stops it from repeating a run.
+        [idempotent] { $leader } still thinks it leads, but the idempotency key stops a second charge.
         [rejected] { $leader } is rejected by { $nodes }, but steps down only if a majority rejects it.
        *[powerless] { $leader } still thinks it leads, but can't commit.
     }
@@ -586,3 +598,57 @@ failover-phase =
 failover-lingering = { $node } still thinks it leads
 failover-lingering-short = also { $node }
 failover-not-to-scale = not to scale
+timeline-writes-blocked = Writes blocked
+timeline-writes-blocked-for = Writes blocked: { $time }
+
+## A stall: the leader stays, but no write can commit
+
+stall-label-lack = What was missing
+stall-label-outlook = What would end it
+stall-label-end = What ended it
+stall-outcome = Writes resumed after { $time }
+stall-leader-stayed =
+    { $database ->
+        [true] { $leader } remained the primary.
+       *[false] { $leader } remained the leader.
+    }
+stall-rule =
+    { $kind ->
+        [majority] A write commits only when a majority has stored it.
+        [in_sync_replica] With acks=all, a write commits only when every in-sync replica (ISR) has fetched it.
+        [min_isr] With fewer in-sync replicas than min.insync.replicas, the leader rejects writes.
+        [standby] In synchronous mode, a write commits only when the standby has it.
+       *[leader] A leader rejects writes during a handover.
+    }
+stall-outlook =
+    { $kind ->
+        [majority] Writes resume when a leader reaches a majority.
+        [in_sync_replica] { $nodes } must fetch again, or be removed from the ISR.
+        [last_replica] A replica must return, because the ISR would be below its minimum without { $nodes }.
+        [min_isr] Enough replicas must catch up and rejoin the ISR.
+        [standby] { $nodes } must stream again, or Patroni must replace or drop it.
+       *[leader] { $nodes } must take over, or the handover must time out.
+    }
+stall-returned =
+    { $kind ->
+        [in_sync_replica] { $nodes } began to fetch again
+        [min_isr] { $nodes } rejoined the ISR
+        [standby] { $nodes } began to stream again
+       *[majority] { $leader } reached { $nodes } again
+    }
+stall-dropped =
+    { $kind ->
+        [in_sync_replica] The controller removed { $nodes } from the ISR
+        [standby] Patroni dropped { $nodes } as the standby
+        [leader] { $leader } gave up the handover
+       *[other] { $leader } no longer needed { $nodes }
+    }
+stall-left-isr =
+    { $lagged ->
+        [true] { $leader } asked for that when replica.lag.time.max.ms ran out.
+       *[false] It does that when a broker's session ends.
+    }
+stall-new-standby = { $nodes } took its place.
+stall-no-standby = { $leader } went on without a synchronous standby.
+stall-leader-lost = A failover began before writes resumed
+stall-waiting = Waiting for writes to resume

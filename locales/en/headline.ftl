@@ -198,3 +198,52 @@ headline-cut-off =
 headline-commits-wait = Commits wait until Patroni replaces or drops the synchronous standby, { $node }.
 headline-standby = Only the synchronous standby, { $node }, can take over.
 headline-no-standby = There is no synchronous standby at the moment, so no failover is possible.
+
+## Whether a write could commit
+
+writes-status =
+    { $can_commit ->
+        [true] Writes can commit
+       *[false] Writes are blocked
+    }: { $margin }.
+writes-status-unreachable = { $leader } could commit writes, but it is cut off from the app.
+writes-margin-leaderless =
+    { $database ->
+        [true] no node is working as the primary
+       *[false] no node is working as the leader
+    }
+writes-margin-new-leader = { $leader } has yet to reach its followers
+writes-margin-group = at most { $has } of { $total } voters can reach each other, and a majority is { $needs }
+writes-margin-majority =
+    { $past ->
+        [true] { $leader } reached { $has } of { $total } voters and needed { $needs }
+       *[false] { $leader } reaches { $has } of { $total } voters and needs { $needs }
+    }
+writes-margin-handover =
+    { $past ->
+        [true] { $leader } was handing over to { $node }
+       *[false] { $leader } is handing over to { $node }
+    }
+writes-margin-replica =
+    { $past ->
+        [true] { $leader } waited for { $nodes } in the ISR
+       *[false] { $leader } is waiting for { $nodes } in the ISR
+    }
+writes-margin-isr =
+    the ISR { $past ->
+        [true] had
+       *[false] has
+    } { $has ->
+        [one] one replica
+       *[other] { $has } replicas
+    }{ $is_short ->
+        [true] , below its minimum of { $needs }
+       *[false] , and its minimum is { $needs }
+    }
+writes-margin-no-standby =
+    { $past ->
+        [true] { $leader } waited for its standby, { $nodes }
+       *[false] { $leader } is waiting for its standby, { $nodes }
+    }
+writes-margin-standby = the synchronous standby, { $nodes }, is streaming
+writes-margin-alone = { $leader } doesn't wait for a replica

@@ -94,6 +94,7 @@ lease-report-ended_lease = The lease service ({ $at }) marks N{ $n0 }'s lease as
 lease-event-in_jeopardy = { $at }'s session is in jeopardy, so it stops working.
 lease-report-chose_standby = { $at } makes N{ $n0 } its synchronous standby.
 lease-report-has_no_standby = { $at } continues without a synchronous standby.
+lease-report-standby_acknowledged = { $at }'s synchronous standby acknowledges a write.
 lease-report-in_failsafe = { $at } remains the primary in failsafe mode, because every member answered.
 
 ## Reasons
@@ -125,6 +126,9 @@ lease-reason-tries_until_its_deadline = it no longer holds the lease, but keeps 
 lease-reason-holds_no_lease = it does not hold the lease
 lease-reason-ordered_to = it was told to resign
 lease-reason-keeps_no_values = data is kept in the store, not on the candidates
+lease-reason-is_read_only = its database is read-only
+lease-reason-outcome_unknown = it stopped being the primary before its standby had acknowledged the write
+lease-reason-reads_not_simulated = reads from the database are not simulated
 lease-reason-nothing_to_do = there is nothing to do
 lease-reason-somebody_is_paused = a node is paused or has only just resumed
 lease-reason-clocks_differ_too_much = clock drift exceeds the lease's safety margin
@@ -184,6 +188,7 @@ lease-setting-track_replicas = Track replicas
 lease-setting-wal_sender_timeout = PostgreSQL: wal_sender_timeout
 lease-setting-wal_rate = WAL rate (bytes/s)
 lease-setting-track_lifecycle = Track node lifecycle
+lease-setting-accept_requests = Accept client writes
 lease-setting-use_pg_rewind = Patroni: use_pg_rewind
 lease-preset-quick = Fast (demo)
 lease-preset-kubernetes = Kubernetes (15, 10, 2 s)

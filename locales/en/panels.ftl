@@ -469,7 +469,6 @@ ledger-total-duplicate-jobs =
         [one] { $count } job ran twice
        *[other] { $count } jobs ran twice
     }
-ledger-total-skipped-jobs = { $count } never ran
 ledger-total-unfinished-jobs = { $count } never finished
 ledger-stale-leader = After being replaced, { $node } still thought it was the leader for { $duration }.
 

@@ -158,6 +158,7 @@ lease-setting-track_replicas-hint = Simulates Patroni's member keys, WAL streami
 lease-setting-wal_sender_timeout-hint = How long the primary keeps a silent replication connection open. Set to 0 for no limit.
 lease-setting-wal_rate-hint = How fast the primary writes WAL, and so how fast a replica falls behind while it isn't streaming.
 lease-setting-track_lifecycle-hint = Simulates how a Patroni node starts, is demoted and rejoins, if replicas are tracked. When this is off, an agent answers before it has reached the service, demotion is instant, and a diverged node is always rewound.
+lease-setting-accept_requests-hint = A Patroni primary accepts and replicates a client's write, if replicas are tracked. When this is off, only the app can write.
 lease-setting-use_pg_rewind-hint = A node whose timeline has diverged discards its extra WAL, so that it can follow the new primary.
 
 ## Who can be elected, and the outcomes of Figure 8

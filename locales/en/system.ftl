@@ -159,6 +159,7 @@ system-note-step =
         [lock] waits for the lock
         [hold] holds the lock
         [standby] waits to lead
+        [stale] thinks it has the lock
        *[wait] waits for next run
     }
 system-note-paused-token = paused, token { $token }
@@ -225,15 +226,38 @@ system-phase-short =
         [checks] { $time } rerouting
         [metadata] { $time } metadata
         [search] { $time } search
-       *[retry] { $time } next try
+       *[retry] { $time } retry
     }
-system-cost-invoice = The customer was billed more than once for { $item }.
+system-cost-charges =
+    { $is_invoice ->
+        [true] { $count ->
+            [one] One invoice was sent
+           *[other] { $count } invoices were sent
+        }
+       *[false] { $count ->
+            [one] One payment was charged
+           *[other] { $count } payments were charged
+        }
+    } more than once{ $is_listed ->
+        [true] { " " }(no. { $list }).
+       *[false] .
+    }
+system-cost-late =
+    { $count ->
+        [one] One invoice was late.
+       *[other] { $count } invoices were late.
+    }
 system-cost-duplicates =
     { $count ->
         [one] A retry applied { $count } write twice.
        *[other] Retries applied { $count } writes twice.
     }
-system-cost-outage = The app got no confirmation for { $time }.
+system-cost-outage =
+    { $count ->
+        [0] The app got no confirmation for { $time }.
+        [one] The app got no confirmation for { $time }, and gave up on one request.
+       *[other] The app got no confirmation for { $time }, and gave up on { $count } requests.
+    }
 
 ## Events
 

@@ -211,3 +211,8 @@ rule-r31c-source = etcd/raft; raft-rs, src/raft.rs
 why-current-state = Cluster state
 why-stalled = That has to change before a node can win.
 why-question-lost-writes = Why were acknowledged writes lost?
+why-question-stall =
+    { $past ->
+        [true] Why were writes blocked?
+       *[false] Why are writes blocked?
+    }

@@ -23,6 +23,7 @@ mod run_patroni;
 mod run_reports;
 mod run_rivals;
 mod run_systems;
+mod run_writes;
 mod search;
 mod strict_check;
 mod user_text;

@@ -17,13 +17,13 @@ fn listed(kind: &str) -> Vec<String> {
 fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
     let text = output(&["run", "raft-minority-writes", "--text"]);
     let expected = [
+        "Unavailable:",
         "What broke:",
         "Who noticed:",
         "Who won:",
         "What it cost:",
         "Where the time went:",
         "At the end:",
-        "Unavailable:",
         "5 corrupting",
         "ms  The scenario partitioned",
         "N5 becomes the leader in term 2",

@@ -65,7 +65,7 @@ fn a_stalled_zab_election_is_explained() {
     let text = text(&format!("{{algorithm: zab, until: 60s, script: [{}]}}", cuts.join(", ")));
     assert_in_order(
         &text,
-        &["keep choosing N5, which ranks highest but can't reach a quorum", "No leader", "from 2,000 ms to the end"],
+        &["from 2,000 ms to the end", "keep choosing N5, which ranks highest but can't reach a quorum", "No leader"],
     );
 }
 
@@ -195,7 +195,7 @@ fn observers_still_hear_from_a_leader_without_voters() {
 #[test]
 fn outages_add_up_as_printed() {
     let text = text(&conclave_test_support::repo::read("docs/examples/failover.yaml"));
-    assert_in_order(&text, &["441 ms in total: 193 ms from 0 to 193 ms; 248 ms from 2,000 to 2,248 ms"]);
+    assert_in_order(&text, &["441 ms in total: 193 ms from 0 to 193 ms (no leader); 248 ms from 2,000 to 2,248 ms"]);
 }
 
 #[test]
@@ -241,7 +241,7 @@ fn a_replaced_primary_loses_writes_up_to_the_end_of_the_run() {
 #[test]
 fn a_paused_leader_and_a_late_winner_are_described_as_such() {
     let text = text("{algorithm: paxos, until: 2600ms, script: [{at: 2s, pause: leader}]}");
-    assert_in_order(&text, &["N3 won ballot", "N4 is paused", "Unavailable:", "Recent actions:"]);
+    assert_in_order(&text, &["Unavailable:", "N3 won ballot", "N4 is paused", "Recent actions:"]);
 }
 
 #[test]

@@ -13,7 +13,7 @@ fn report(setting: &str, until: &str, script: &str) -> String {
 #[test]
 fn commits_that_wait_for_a_standby_are_reported() {
     let text = report("synchronous_mode: true", "80s", "{at: 35s, cut: {from: 1, to: 2}}");
-    assert_in_order(&text, &["Primary N1 can't commit", "Commits blocked:", "45,000 ms from 35,000"]);
+    assert_in_order(&text, &["45,000 ms from 35,000", "synchronous standby", "Primary N1 can't commit"]);
 }
 
 #[test]

@@ -72,7 +72,7 @@ fn a_leader_without_a_quorum_counts_as_an_outage() {
         let (text, total) = (text(&scenario), conclave_text::format_instant(total));
         assert_in_order(
             &text,
-            &[&format!("No leader had a quorum for {total} ms"), "to the end", "Not committed:", "a=1"],
+            &[&format!("No write could commit for {total} ms"), "to the end", "Not committed:", "a=1"],
         );
     }
     let split = text(

@@ -90,7 +90,7 @@ fn order_safety(app: AppFacts) -> (bool, String) {
 }
 
 fn order_progress(sim: &dyn Simulation, app: AppFacts) -> (bool, String) {
-    let Some(outage) = app.outages().pop() else { return (true, t!("design-orders-flowing").into()) };
+    let Some(outage) = app.latest_outage() else { return (true, t!("design-orders-flowing").into()) };
     let time = format_rounded(outage.period.length(sim.now()));
     if outage.period.until.is_some() {
         return (true, t!("design-orders-resumed", time));

@@ -165,6 +165,7 @@ const TOPICS: [(Topic, &[&str]); 10] = [
             "periodic_checks",
             "bump_epoch_on_shrink",
             "track_lifecycle",
+            "accept_requests",
             "durable_log_only",
             "opens_after",
             "old_format",

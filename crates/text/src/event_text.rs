@@ -117,6 +117,9 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
             let result = sim.clients().request(id).and_then(read_value);
             (Topic::Clients, false, describe_response(words, process, response, result))
         }
+        EventKind::WriteLost { id, value, .. } if !sim.facts().reaches_client(id) => {
+            (Topic::Clients, true, request("write_discarded", value).2)
+        }
         EventKind::WriteLost { value, is_leader: true, .. } => request("write_lost.led", value),
         EventKind::WriteLost { value, .. } => request("write_lost", value),
         EventKind::WriteRecovered { value, .. } => request("write_found", value),

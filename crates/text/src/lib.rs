@@ -31,6 +31,7 @@ mod store_writes;
 pub mod system;
 mod user_text;
 pub mod why;
+pub mod writes;
 
 pub use action_text::{
     describe_action, describe_disabled_rules, describe_fault, describe_refusal, format_disk, format_drift,

@@ -1,57 +1,89 @@
 //! Describes what an app saw, and what became of invoices and payments.
 
-use crate::formatting::{format_number, format_rounded, rounding_unit};
+use crate::formatting::{format_list, format_number, format_rounded, rounding_unit};
 use crate::t;
+use conclave_engine::accounts::Scope;
 use conclave_engine::accounts::failover::Failover;
-use conclave_engine::sim::facts::{ChargeFate, RequestFate};
+use conclave_engine::sim::facts::{AppRequest, ChargeFate, Period, RequestFate};
 use conclave_engine::sim::{AppOutage, Job, Repeat, Routing, Safeguard, Simulation};
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
-/// What a failover cost the system around the cluster.
+/// Of more double charges than this, only the count is given.
+const MAX_LISTED_CHARGES: usize = 6;
+
+/// What a failover or a stall cost the system around the cluster.
 #[derive(Default)]
 pub(crate) struct SystemCost {
     pub damage: Option<String>,
-    pub outage: Option<String>,
+    /// The app's outage and its unconfirmed requests, or the late invoices.
+    pub delays: Vec<String>,
 }
 
-static REGISTERED: OnceLock<fn(&dyn Simulation, &Failover) -> SystemCost> = OnceLock::new();
+type DescribeCost = fn(&dyn Simulation, Scope, Option<&Failover>) -> SystemCost;
+
+static REGISTERED: OnceLock<DescribeCost> = OnceLock::new();
 
 /// With the `split` feature, this links the code that describes a failover's cost into the calling chunk and enables it.
 pub fn register() {
     REGISTERED.get_or_init(|| describe_cost);
 }
 
-pub(crate) fn cost(sim: &dyn Simulation, failover: &Failover) -> SystemCost {
+/// `failover` is the one that has this `scope`, or `None` for a stall.
+pub(crate) fn cost(sim: &dyn Simulation, scope: Scope, failover: Option<&Failover>) -> SystemCost {
     if !sim.has_system() {
         return SystemCost::default();
     }
     #[cfg(not(feature = "split"))]
     register();
     let describe = REGISTERED.get().expect("the `system` chunk should have registered its text");
-    describe(sim, failover)
+    describe(sim, scope, failover)
 }
 
-fn describe_cost(sim: &dyn Simulation, failover: &Failover) -> SystemCost {
-    let facts = sim.facts();
-    let next = sim.accounts().failovers().iter().find(|other| other.began > failover.began);
-    let aftermath = failover.began.at..next.map_or(u64::MAX, |next| next.began.at);
-    let Some(app) = facts.app() else {
-        // The store itself reports a repeated write.
-        let is_damage = |one: &&Repeat| one.stopped_by.is_none() && aftermath.contains(&one.at);
-        let repeat = facts.repeats().iter().rfind(is_damage).filter(|_| sim.workload().calls_billing());
-        let item = repeat.map(|one| crate::item_name(sim.workload().named_job(), one.number));
-        return SystemCost { damage: item.map(|item| t!("system-cost-invoice", item)), outage: None };
+fn describe_cost(sim: &dyn Simulation, scope: Scope, failover: Option<&Failover>) -> SystemCost {
+    let Some(app) = sim.facts().app() else {
+        let count = sim.facts().late_invoices().into_iter().filter(|&wait| scope.owns(wait)).count();
+        return SystemCost {
+            damage: failover.and_then(|failover| describe_double_charges(sim, failover)),
+            delays: Vec::from_iter((count > 0).then(|| t!("system-cost-late", count))),
+        };
+    };
+    let outages: Vec<Period> = app.outages().iter().map(|it| it.period).filter(|&it| scope.owns(it)).collect();
+    let is_own = |request: &&AppRequest| {
+        let end = request.finished_at.unwrap_or(sim.now());
+        let is_in = |outage: &Period| request.issued_at < outage.until.unwrap_or(u64::MAX) && outage.from < end;
+        scope.owns(Period { from: request.issued_at, until: request.finished_at })
+            || (scope.from..scope.next).contains(&end) && outages.iter().any(is_in)
     };
     let requests = app.requests();
-    let duplicates = requests.iter().filter(|one| one.fate == RequestFate::Duplicated);
-    let count = duplicates.filter(|one| aftermath.contains(&one.finished_at.unwrap_or(sim.now()))).count();
-    let end = failover.ended.map_or(sim.now(), |ended| ended.at);
-    let spans_end = |one: &AppOutage| one.period.from <= end && one.period.until.is_some_and(|until| until >= end);
-    let length = app.outages().into_iter().find(spans_end).map(|outage| outage.period.length(sim.now()));
+    let count = |fates: &[RequestFate]| requests.iter().filter(|it| fates.contains(&it.fate)).filter(is_own).count();
+    let duplicates = count(&[RequestFate::Duplicated]);
+    let given_up = count(&[RequestFate::Failed, RequestFate::Unknown]);
+    let length = outages.iter().filter_map(|outage| Some(outage.until? - outage.from)).max();
     SystemCost {
-        damage: (count > 0).then(|| t!("system-cost-duplicates", count)),
-        outage: length.map(|length| t!("system-cost-outage", time = format_rounded(length))),
+        damage: (duplicates > 0).then(|| t!("system-cost-duplicates", count = duplicates)),
+        delays: Vec::from_iter(length.map(|it| t!("system-cost-outage", time = format_rounded(it), count = given_up))),
     }
+}
+
+/// Everything that was charged again between `failover` and the next one. The store itself reports a repeated write.
+fn describe_double_charges(sim: &dyn Simulation, failover: &Failover) -> Option<String> {
+    let work = sim.workload();
+    let next = sim.accounts().failover_after(failover.began);
+    let aftermath = failover.began.at..next.map_or(u64::MAX, |next| next.began.at);
+    let repeats = sim.facts().repeats().iter().filter(|it| it.stopped_by.is_none() && aftermath.contains(&it.at));
+    let numbers: BTreeSet<u64> = repeats.map(|repeat| repeat.number).collect();
+    let list = format_list(&numbers.iter().take(MAX_LISTED_CHARGES).map(u64::to_string).collect::<Vec<_>>());
+    (!numbers.is_empty() && work.calls_billing() && !work.runs_everywhere).then(|| {
+        let is_listed = numbers.len() <= MAX_LISTED_CHARGES;
+        t!(
+            "system-cost-charges",
+            count = numbers.len(),
+            is_invoice = work.named_job() == Job::Invoices,
+            is_listed,
+            list
+        )
+    })
 }
 
 /// A long and a short version of a text such as "3 confirmed, then lost".

@@ -1,4 +1,4 @@
-//! The rows that tell the current failover, and the bar that shows where its time went.
+//! The rows that tell the current failover or stall, and the bar that shows where its time went.
 
 use crate::ui::session::Session;
 use conclave_engine::sim::journal::Mark;

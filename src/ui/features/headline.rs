@@ -37,6 +37,7 @@ pub fn HeadlineView(
                 <span>{badge}</span>
             </p>
             <h1 class="headline-title" data-words=max_terms("1") inner_html=move || headline.with(|headline| escape_xml(headline.story_title()))></h1>
+            <WritesLine headline/>
             {children.map(|children| children())}
             <p class="headline-why">
                 <span data-words=max_terms("2") inner_html=move || headline.with(|headline| escape_xml(&headline.details))></span>
@@ -45,4 +46,11 @@ pub fn HeadlineView(
             </p>
         </div>
     }
+}
+
+/// Whether a write could commit now, and by what margin.
+#[component]
+pub fn WritesLine(headline: ReadSignal<Headline>) -> impl IntoView {
+    let writes = Memo::new(move |_| headline.with(|headline| headline.writes.clone()));
+    move || writes.get().map(|it| view! { <p class="headline-writes" class:blocked=!it.can_commit>{it.text}</p> })
 }

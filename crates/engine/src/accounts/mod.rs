@@ -3,20 +3,24 @@
 //! After each eventful step, one of three `strategies` (quorum, service or ranking) decides whether a leader was lost,
 //! and follows the failover to its end. It asks `blame` for the cause, whose faults come only from the
 //! [journal](crate::sim::journal). `failover` is the resulting account, and `algorithms` has what is particular to one
-//! protocol.
+//! protocol. A `stall` accounts for a time without commits under one leader, and `scope` divides the costs among accounts.
 
 mod algorithms;
 mod blame;
 pub mod failover;
+mod scope;
+pub mod stall;
 mod strategies;
 
 pub use algorithms::Explained;
+pub use scope::{Scope, WriteCost};
 
 use crate::sim::facts::Step;
 use crate::sim::journal::Detection;
 use crate::sim::{ProcessId, Simulation};
 use algorithms::Rules;
 use failover::{Cause, Failover};
+use stall::WriteStall;
 use std::sync::Arc;
 
 /// The accounts of a run so far, from `sim.accounts()`. They rewind with the run, and outlast the journal's limits.
@@ -25,6 +29,7 @@ pub struct Accounts<'a> {
     sim: &'a dyn Simulation,
     rules: &'a Rules,
     failovers: &'a [Arc<Failover>],
+    stalls: &'a [Arc<WriteStall>],
 }
 
 /// The step that the run has just taken.
@@ -46,6 +51,7 @@ pub(crate) struct Moment<'a> {
 struct Findings {
     rules: Rules,
     failovers: Vec<Arc<Failover>>,
+    stalls: Vec<Arc<WriteStall>>,
 }
 
 /// # Why it happened
@@ -53,8 +59,8 @@ impl dyn Simulation {
     /// Empty in a run without a history.
     pub fn accounts(&self) -> Accounts<'_> {
         match self.kernel().facts.reader.as_ref().and_then(|reader| reader.findings().downcast_ref()) {
-            Some(Findings { rules, failovers }) => Accounts { sim: self, rules, failovers },
-            None => Accounts { sim: self, rules: &Rules::DEFAULT, failovers: &[] },
+            Some(Findings { rules, failovers, stalls }) => Accounts { sim: self, rules, failovers, stalls },
+            None => Accounts { sim: self, rules: &Rules::DEFAULT, failovers: &[], stalls: &[] },
         }
     }
 }

@@ -179,7 +179,7 @@ fn major_kind(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKin
         {
             Some(MilestoneKind::Rejection)
         }
-        EventKind::WriteLost { .. } => Some(MilestoneKind::WriteLost),
+        EventKind::WriteLost { id, .. } => simulation.facts().reaches_client(id).then_some(MilestoneKind::WriteLost),
         EventKind::Delivered { message } if is_store_rejection(message.kind) => Some(MilestoneKind::Rejection),
         EventKind::Delivered { .. } | EventKind::StoreApplied if caused_corruption(event, simulation) => {
             Some(MilestoneKind::Corruption)

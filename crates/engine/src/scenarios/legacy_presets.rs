@@ -133,6 +133,8 @@ const LEGACY_VALUES: &[LegacyValue] = &[
     until(15, "appointed", "kafka_zookeeper", "bump_epoch_on_shrink", Value::Bool(false)),
     // etcd holds a write until it knows a leader.
     until(15, "raft", "etcd", "hold_proposals", Value::Bool(false)),
+    // Patroni's primary accepts a write without an app.
+    until(17, "lease", "patroni", "accept_requests", Value::Bool(false)),
 ];
 
 impl Scenario {

@@ -6,8 +6,8 @@ use super::script::Entry;
 use crate::sim::MAX_NODES;
 use crate::sim::{
     AppConfig, ClusterLabels, DISABLED_RULES_KEY, DataValue, DiskConfig, Fault, FencingMode, FieldKind, Job,
-    LinkConfig, MILLISECOND, NetworkConfig, PauseConfig, ProcessId, Routing, Settings, Simulation, StoreConfig, Target,
-    Topology, ValidationError, Value, WorkloadConfig, is_system_loaded,
+    LinkConfig, MAX_ATTEMPTS_PER_SECOND, MILLISECOND, NetworkConfig, PauseConfig, ProcessId, Routing, Settings,
+    Simulation, StoreConfig, Target, Topology, ValidationError, Value, WorkloadConfig, is_system_loaded,
 };
 
 /// A cluster, its settings and a script. Create one with [`new`](Self::new), and run it with
@@ -271,6 +271,11 @@ impl Scenario {
         }
         let Some(app) = &self.app else { return Ok(()) };
         check_fields(app, "app")?;
+        let rate = app.worst_attempt_rate();
+        if rate > MAX_ATTEMPTS_PER_SECOND {
+            let error = ValidationError::TooManyAttempts { rate, max: MAX_ATTEMPTS_PER_SECOND };
+            return Err(ScenarioError::new("app", error));
+        }
         match self.app_routing() {
             None => Err(ScenarioError::new("app", ValidationError::NoApp)),
             Some(_) if job != Job::None => Err(ScenarioError::new("app", ValidationError::AppOrWork)),

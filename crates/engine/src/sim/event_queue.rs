@@ -1,7 +1,7 @@
 //! The event queue, ordered by time and then by insertion order.
 
-use super::ProcessId;
 use super::time::Micros;
+use super::{ProcessId, RequestId};
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
@@ -29,6 +29,8 @@ pub enum QueueItem {
     Workload { slot: u8, generation: u32 },
     /// One of the app's tasks is due, unless the app has canceled it.
     App { ticket: u32 },
+    /// A synchronous standby acknowledges the write of this client request, unless it has stopped streaming.
+    DatabaseCommit { id: RequestId },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -5,7 +5,7 @@ use super::journal::FailoverRules;
 use super::legend::{self, LegendItem};
 use super::protocol::Protocol;
 use super::time::Micros;
-use super::{CoordinationState, Members, NodeSet, ProcessId, Replica, VoterChange};
+use super::{CoordinationState, Members, NodeSet, ProcessId, Replica, VoterChange, WorldView, WritePath};
 
 /// Describes a protocol's processes for display. Called only on demand, and never affects a run.
 ///
@@ -29,6 +29,12 @@ pub trait Inspect<P: Protocol = Self> {
     /// How the protocol detects a lost leader and chooses the next one.
     fn failover_rules(_settings: &P::Settings) -> FailoverRules {
         FailoverRules::new(super::SECOND, super::SECOND / 4, &["election_timeout"], false)
+    }
+
+    /// What `node` needs to confirm a write. `None` unless it accepts writes as leader. Required of a protocol whose
+    /// settings have an `app_routing`.
+    fn write_path(_view: &WorldView<'_, P>, _checker: &P::Checker, _node: ProcessId) -> Option<WritePath> {
+        None
     }
 
     /// The symbols that the stage's legend explains: those that a failover shows most, and at most seven.

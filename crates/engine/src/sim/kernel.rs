@@ -95,7 +95,7 @@ pub(crate) struct Kernel {
     /// `None` unless the run has an app, invoices or payments.
     pub(super) system: Option<&'static Hooks>,
     pub app: Option<Box<App>>,
-    /// Each write of the app that entered a database's WAL.
+    /// Each client write that entered a database's WAL.
     pub database_writes: Vec<(WalPosition, ShortText)>,
     pub billing: Billing,
     /// Each node's progress in the workload that it runs as leader, indexed by slot (process index).

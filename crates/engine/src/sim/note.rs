@@ -98,6 +98,7 @@ notes! {
     InFailsafe = "in_failsafe" [0, 0, 0];
     StandbyChosen { standby: ProcessId } = "chose_standby" [number(standby), 0, 0];
     StandbyDropped = "has_no_standby" [0, 0, 0];
+    StandbyAcknowledged = "standby_acknowledged" [0, 0, 0];
     // Kafka
     Appointed { leader: ProcessId, epoch: u64 } = "appointed" [number(leader), epoch, 0];
     AppointedFromElr { leader: ProcessId, epoch: u64 } = "appointed_from_elr" [number(leader), epoch, 0];

@@ -132,6 +132,11 @@ pub trait ProtocolSettings: Settings {
         None
     }
 
+    /// Whether a client's write goes to the database that a node manages, instead of to `Protocol::on_client_request`.
+    fn has_writable_databases(&self) -> bool {
+        false
+    }
+
     fn transport(&self, _from: ProcessId, _to: ProcessId) -> Transport {
         Transport::Datagram
     }

@@ -11,7 +11,7 @@ use super::legend::LegendItem;
 use super::network::message::MessageKind;
 use super::protocol::ElectionRequirements;
 use super::time::Micros;
-use super::{DisableableRule, Field, InvariantStatus, Members, NodeSet, ProcessId, Replication, Value};
+use super::{DisableableRule, Field, InvariantStatus, Members, NodeSet, ProcessId, Replication, Value, WritePath};
 
 /// Keeps the kernel private to the engine.
 pub(crate) trait HasKernel {
@@ -51,7 +51,13 @@ pub trait Simulation: std::any::Any + HasKernel {
     fn invariants(&self) -> &[InvariantStatus];
     /// The replicas and their promotions, if the nodes are a replicated database.
     fn replication(&self) -> Option<Replication<'_>>;
-    /// Whether the database on `node` holds the app's write with this index, even while the node is down.
+    /// Whether the nodes replicate a stream of writes, as in Raft, Multi-Paxos, Zab, Kafka and Patroni.
+    fn replicates_writes(&self) -> bool;
+    /// Whether the nodes are databases that carry out a client's `request`.
+    fn has_writable_databases(&self) -> bool;
+    /// What `node` needs to confirm a write. `None` unless it accepts writes as leader.
+    fn write_path(&self, node: ProcessId) -> Option<WritePath>;
+    /// Whether the database on `node` holds the client's write with this index, even while the node is down.
     fn has_database_write(&self, node: ProcessId, index: u64) -> bool;
     /// Whether a leader needs the support of a majority of the nodes.
     fn requires_majority(&self) -> bool;

@@ -46,7 +46,9 @@ fn the_app_finds_the_next_leader_later_than_the_cluster_does() {
         let player = play(cluster, "pace: 500ms", "{ at: 15400ms, crash: leader }", 60);
         let [outage] = outages(&player)[..] else { panic!("{cluster}: {:?}", outages(&player)) };
         let own = player.sim().facts().outages().last().unwrap().period;
-        assert_eq!((outage.period.from, outage.leaderless), (own.from, own.length(0)), "{cluster}");
+        let last_confirmation =
+            requests(&player).iter().filter_map(|it| it.finished_at).filter(|&at| at < own.from).max();
+        assert_eq!((Some(outage.period.from), outage.leaderless), (last_confirmation, own.length(0)), "{cluster}");
         assert!(outage.period.until > own.until && outage.retry > 0, "{cluster}: {outage:?}");
         assert_eq!(count(&player, RequestFate::Lost), 0, "{cluster}");
     }

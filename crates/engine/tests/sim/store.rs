@@ -160,13 +160,12 @@ fn non_atomic_token_check_lets_a_stale_write_through() {
 }
 
 #[test]
-fn scheduler_counts_duplicate_missed_and_unfinished_jobs() {
+fn scheduler_counts_duplicate_and_unfinished_jobs() {
     let mut fixture = TestStore::new(FencingMode::Off, Job::Scheduler);
     fixture.write(A, 1, 1);
     fixture.write(B, 2, 1);
     assert_eq!(fixture.store.stats.duplicate_runs, 1);
     fixture.write(B, 2, 4);
-    assert_eq!(fixture.store.stats.missed_runs, 2);
     assert_eq!(fixture.store.stats.unfinished_runs, 1, "job 1 was started twice and never finished");
 }
 

@@ -236,7 +236,7 @@ fn store_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
         "corrupted" => number(stats.corrupted),
         "lost_updates" => number(stats.lost_updates),
         "double_runs" => number(stats.duplicate_runs),
-        "missed_runs" => number(stats.missed_runs),
+        "missed_runs" => number(sim.facts().missed_runs()),
         "half_runs" => number(stats.unfinished_runs),
         "diverged" => number(stats.diverged),
         "rows" => number(store.ledger.len() as u64),

@@ -7,7 +7,7 @@ use conclave_text::format_rounded;
 
 pub(super) fn app_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let app = sim.facts().app()?;
-    let outage = || app.outages().pop();
+    let outage = || app.latest_outage();
     match key {
         "targets" => list(app.targets().nodes()),
         "outages" => number(app.outages().len() as u64),

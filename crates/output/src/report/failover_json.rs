@@ -1,7 +1,9 @@
-//! One entry of `failovers` in a run's JSON summary.
+//! The entries of `failovers` and `stalls` in a run's JSON summary.
 
 use super::json_types::ProcessJson;
 use conclave_engine::accounts::failover::{Attempt, Defeat, Failover, Faults, Mark, Stall};
+use conclave_engine::accounts::stall::WriteStall;
+use conclave_engine::sim::facts::Missing;
 use conclave_engine::sim::{Micros, Simulation};
 use serde::Serialize;
 
@@ -18,6 +20,28 @@ pub(super) struct FailoverJson {
     win: Option<StepJson>,
     phases: Vec<PhaseJson>,
     cost: CostJson,
+}
+
+#[derive(Serialize)]
+pub(super) struct StallJson {
+    from_us: Micros,
+    until_us: Option<Micros>,
+    leader: ProcessJson,
+    cause: CauseJson,
+    end: Option<CauseJson>,
+}
+
+impl StallJson {
+    pub fn new(stall: &WriteStall) -> StallJson {
+        let missing = stall.first_lack.unwrap_or(stall.lack).missing;
+        StallJson {
+            from_us: stall.began.at,
+            until_us: stall.period().until,
+            leader: ProcessJson(stall.leader),
+            cause: CauseJson { reason: missing.map_or("", Missing::id), faults: list_faults(&stall.faults) },
+            end: stall.end.as_ref().map(|end| CauseJson { reason: end.way.id(), faults: list_faults(&end.repairs) }),
+        }
+    }
 }
 
 #[derive(Serialize)]
@@ -60,6 +84,8 @@ struct PhaseJson {
 #[derive(Serialize)]
 struct CostJson {
     unavailable_us: Micros,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    write_outage_us: Option<Micros>,
     old_leader_us: Micros,
     loses_writes: bool,
     corrupting_writes: u64,
@@ -90,6 +116,7 @@ impl FailoverJson {
                 .collect(),
             cost: CostJson {
                 unavailable_us: cost.outage,
+                write_outage_us: cost.writes.as_ref().map(|it| it.outages.iter().map(|it| it.length(sim.now())).sum()),
                 old_leader_us: lingered.unwrap_or(0),
                 loses_writes: cost.loses_writes(),
                 corrupting_writes: cost.corrupting_writes,

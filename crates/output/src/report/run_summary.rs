@@ -7,7 +7,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{
     ClientHistory, DisplayValue, EventId, FIRST_STORE_KIND, LinearizabilityReport, Micros, ProcessId, Promotion,
     RequestId, RequestOutcome, STORE_KINDS, ShortText, Simulation, StaleRead, Status, Tenure, Verdict, Violation,
-    WriteStats, check_linearizability, disabled_rule_ids,
+    check_linearizability, disabled_rule_ids,
 };
 use conclave_formats::syntax::OrderedMap;
 use conclave_text::describe_stale_read;
@@ -114,7 +114,7 @@ impl RunSummary {
                 ("unanswered", writes.unanswered),
             ]),
             uncommitted_us: clients.stall_time(simulation.now()),
-            lost_writes: writes.lost,
+            lost_writes: facts.lost_writes().len() as u64,
             promotions: replication.as_ref().map(|state| state.promotions.iter().map(PromotionJson::new).collect()),
             commits_blocked_us: replication
                 .as_ref()
@@ -124,7 +124,7 @@ impl RunSummary {
             linearizable: if incomplete && stale.is_empty() { None } else { Some(stale.is_empty()) },
             stale_reads: stale.iter().filter_map(|read| StaleReadJson::new(clients, read)).collect(),
             tokens: issued_tokens(simulation),
-            store: store_counts(simulation.store().stats),
+            store: store_counts(simulation),
             messages: message_counts(simulation, algorithm),
             system: SystemJson::new(simulation),
             facts: FactsJson::new(simulation),
@@ -251,14 +251,15 @@ fn issued_tokens(sim: &dyn Simulation) -> Vec<IssuedToken> {
     issued.collect()
 }
 
-fn store_counts(stats: WriteStats) -> Counts {
+fn store_counts(sim: &dyn Simulation) -> Counts {
+    let stats = sim.store().stats;
     OrderedMap(vec![
         ("accepted", stats.accepted),
         ("refused", stats.rejected),
         ("corrupted", stats.corrupted),
         ("lost_updates", stats.lost_updates),
         ("double_runs", stats.duplicate_runs),
-        ("missed_runs", stats.missed_runs),
+        ("missed_runs", sim.facts().missed_runs()),
         ("half_runs", stats.unfinished_runs),
         ("diverged", stats.diverged),
     ])

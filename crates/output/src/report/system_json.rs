@@ -10,7 +10,14 @@ pub(super) struct SystemJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     app: Option<AppJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    charges: Option<Fates>,
+    charges: Option<ChargesJson>,
+}
+
+#[derive(Serialize)]
+struct ChargesJson {
+    #[serde(flatten)]
+    fates: Fates,
+    late: usize,
 }
 
 #[derive(Serialize)]
@@ -42,11 +49,10 @@ impl SystemJson {
         let charges = || sim.facts().charges().iter().map(|(_, fate)| fate.id()).collect();
         SystemJson {
             app: sim.facts().app().map(AppJson::new),
-            charges: sim
-                .workload()
-                .job
-                .charges_customers()
-                .then(|| Fates::new(&ChargeFate::ALL.map(ChargeFate::id), charges())),
+            charges: sim.workload().job.charges_customers().then(|| ChargesJson {
+                fates: Fates::new(&ChargeFate::ALL.map(ChargeFate::id), charges()),
+                late: sim.facts().late_invoices().len(),
+            }),
         }
     }
 }

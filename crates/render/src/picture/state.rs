@@ -143,7 +143,12 @@ impl StageState {
             is_ring: inspections.iter().any(|inspection| inspection.ring.is_some()),
             needs_majority: sim.requires_majority(),
             members: sim.members(),
-            lost_writes: sim.clients().lost_writes().map(|(_, index, (_, value))| (index, value)).collect(),
+            lost_writes: sim
+                .clients()
+                .lost_writes()
+                .filter(|&(id, ..)| sim.facts().reaches_client(id))
+                .map(|(_, index, (_, value))| (index, value))
+                .collect(),
             has_disabled_rules: sim.disabled_rules() != 0,
             has_terms,
             kinds: sim.message_kinds(),

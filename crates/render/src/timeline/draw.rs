@@ -3,8 +3,9 @@
 use super::display_list::{Color, DisplayList, Paint, PathBuilder, Text};
 use super::lane_source::LaneSource;
 use super::layout::{Lane, TimelineLayout};
-use super::phases::{draw_phases, draw_row_numbers};
-use super::{lanes, markers, messages};
+use super::phases::draw_phases;
+use super::row_numbers::{number_failover, number_stall};
+use super::{lanes, markers, messages, write_outages};
 use crate::anchor::Anchor;
 use crate::model::motion::is_between_steps;
 use conclave_engine::playback::Milestone;
@@ -90,15 +91,16 @@ pub fn draw_timeline(scene: &TimelineScene<'_>, with_playhead: bool) -> DisplayL
     draw_with(scene, with_playhead, draw_lanes_and_messages)
 }
 
-/// Draws the slim timeline, which has one track for the whole cluster. An uneven scale shows the latest failover.
+/// Draws the slim timeline, which has one track for the whole cluster. An uneven scale shows the latest failover or stall.
 pub fn draw_overview(scene: &TimelineScene<'_>) -> DisplayList {
     let mut list = draw_with(scene, false, |scene, list| {
         draw_track(scene, list);
         lanes::draw_all_lanes(scene, list).into_iter().for_each(|label| list.text(label));
     });
-    let played = if scene.layout.knots.is_empty() { None } else { scene.index.failovers.latest(scene.sim) };
-    if let Some(played) = &played {
-        draw_phases(scene, played, &mut list);
+    if !scene.layout.knots.is_empty() {
+        write_outages::cover_leaders(scene, &mut list);
+        let phases = scene.index.failovers.latest(scene.sim).and_then(|played| draw_phases(scene, &played, &mut list));
+        write_outages::label_outages(scene, phases.unwrap_or_default(), &mut list);
     }
     if !list.shapes.is_empty() {
         draw_playhead(scene, &mut list);
@@ -109,12 +111,16 @@ pub fn draw_overview(scene: &TimelineScene<'_>) -> DisplayList {
 /// Draws the slim timeline below a story, whose rows it numbers.
 pub fn draw_numbered_overview(scene: &TimelineScene<'_>) -> DisplayList {
     let mut list = draw_overview(scene);
-    if let Some(told) = scene.sim.accounts().current_failover().filter(|_| !scene.layout.knots.is_empty())
-        && !is_between_steps(scene.sim)
+    if scene.layout.knots.is_empty() || is_between_steps(scene.sim) {
+        return list;
+    }
+    if let Some(stall) = scene.sim.accounts().current_stall() {
+        number_stall(scene, stall, &mut list);
+    } else if let Some(told) = scene.sim.accounts().current_failover()
         && let Some(played) =
             scene.index.failovers.latest(scene.sim).filter(|played| played.failover.began == told.began)
     {
-        draw_row_numbers(scene, &played.failover, &mut list);
+        number_failover(scene, &played.failover, &mut list);
     }
     list
 }
@@ -139,6 +145,7 @@ fn draw_with(
 fn draw_lanes_and_messages(scene: &TimelineScene<'_>, list: &mut DisplayList) {
     let layout = scene.layout;
     draw_axis(scene, layout.x(scene.now as f64), list);
+    write_outages::shade_lanes(scene, list);
     draw_leader_overlaps(scene, list);
     let labels = lanes::draw_all_lanes(scene, list);
     if messages::shows_arrows(scene) {

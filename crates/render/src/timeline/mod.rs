@@ -13,6 +13,8 @@ pub mod layout;
 mod markers;
 mod messages;
 mod phases;
+mod row_numbers;
+mod write_outages;
 
 pub use crate::anchor::Anchor;
 pub use auto_zoom::AutoZoom;
@@ -21,4 +23,4 @@ pub use display_list::{Color, DisplayList, Paint, Shape, Text};
 pub use draw::{TimelineScene, draw_lanes_only, draw_numbered_overview, draw_overview, draw_timeline};
 pub use lane_source::LaneSource;
 pub use messages::shows_arrows;
-pub use phases::widen_failover;
+pub use phases::widen_latest;

@@ -4,12 +4,12 @@ use super::display_list::{Color, DisplayList, Paint, PathBuilder, Shape, Text};
 use super::draw::TimelineScene;
 use super::lane_source::LaneSource;
 use super::lanes::is_leader;
-use super::markers::visible_markers;
 use crate::anchor::Anchor;
 use crate::picture::Font;
 use conclave_engine::accounts::failover::{Failover, Phase, PhaseKind};
-use conclave_engine::playback::timeline::{LaneState, PlayedFailover};
-use conclave_engine::sim::{Micros, ProcessId};
+use conclave_engine::playback::timeline::{LaneState, PlayedFailover, TimelineIndex};
+use conclave_engine::sim::facts::Period;
+use conclave_engine::sim::{Micros, ProcessId, Simulation};
 use conclave_text::failover::{describe_phase, phase_name};
 use conclave_text::{format_duration, printed_span, t, with_names};
 
@@ -20,14 +20,26 @@ const MIN_SIDE_SHARE: f64 = 0.12;
 /// The most that is divided by the width of the labels. The rest is divided by time.
 const MAX_LABEL_SHARE: f64 = 0.56;
 /// A narrower track has no room to widen each phase for its label, or to number the rows.
-const MIN_TRACK_REM: f64 = 18.0;
-const LABEL_REM: f64 = 0.75;
-const STILL_LEADING_REM: f64 = 0.2;
+pub(super) const MIN_TRACK_REM: f64 = 18.0;
+pub(super) const LABEL_REM: f64 = 0.75;
+pub(super) const STILL_LEADING_REM: f64 = 0.2;
 
-/// A scale for a run of `length` on which the failover is wide enough to read. See `TimelineLayout::knots`.
-/// `expected` is how long the failover is likely to take, in case it is still in progress.
-pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros, track_rem: f64) -> Vec<(f64, f64)> {
-    let period = played.failover.period();
+/// A scale for a run of `length` on which the latest failover or stall is wide enough to read. See `TimelineLayout::knots`.
+pub fn widen_latest(index: &TimelineIndex, sim: &dyn Simulation, length: Micros, track_rem: f64) -> Vec<(f64, f64)> {
+    let played = index.failovers.latest(sim);
+    let is_later = |outage: &Period| {
+        played.as_ref().map_or(outage.from > 0, |it| it.failover.ended.is_some_and(|ended| ended.at < outage.from))
+    };
+    let expected = sim.failover_rules().timeout * 3 / 2;
+    match (index.write_outages.periods().next_back().filter(is_later), &played) {
+        (Some(stall), _) => widen(stall, &[], expected, length, track_rem),
+        (None, Some(played)) => widen(played.failover.period(), &played.phases, expected, length, track_rem),
+        (None, None) => Vec::new(),
+    }
+}
+
+/// `expected` is how long `period` is likely to take, in case it is still in progress.
+fn widen(period: Period, phases: &[Phase], expected: Micros, length: Micros, track_rem: f64) -> Vec<(f64, f64)> {
     let from = period.from as f64;
     let until = period.until.unwrap_or(length.max(period.from + expected)) as f64;
     if until <= from {
@@ -41,18 +53,18 @@ pub fn widen_failover(played: &PlayedFailover, expected: Micros, length: Micros,
         (sides * from / (from + length - until)).clamp(MIN_SIDE_SHARE, sides - MIN_SIDE_SHARE)
     };
     let mut knots = vec![(0.0, 0.0), (from, share)];
-    if period.until.is_none() || track_rem < MIN_TRACK_REM {
+    if period.until.is_none() || phases.is_empty() || track_rem < MIN_TRACK_REM {
         knots.push((until, share + FAILOVER_SHARE));
     } else {
         // A phase is never narrower than a shorter one.
         let min_rem = |phase: &Phase| {
-            let shorter = played.phases.iter().filter(|other| other.until - other.from <= phase.until - phase.from);
+            let shorter = phases.iter().filter(|other| other.until - other.from <= phase.until - phase.from);
             shorter.map(label_rem).fold(0.0, f64::max)
         };
-        let needed: f64 = played.phases.iter().map(min_rem).sum();
+        let needed: f64 = phases.iter().map(min_rem).sum();
         let share_per_rem = (1.0 / track_rem).min(MAX_LABEL_SHARE / needed);
         let spare = FAILOVER_SHARE - needed * share_per_rem;
-        for phase in &played.phases {
+        for phase in phases {
             share += min_rem(phase) * share_per_rem + spare * (phase.until - phase.from) as f64 / (until - from);
             knots.push((phase.until as f64, share));
         }
@@ -76,9 +88,13 @@ fn label_rem(phase: &Phase) -> f64 {
     }
 }
 
-/// Draws the phases over the leaders' bars in `list`.
-pub(super) fn draw_phases(scene: &TimelineScene<'_>, played: &PlayedFailover, list: &mut DisplayList) {
-    let Some(last) = played.phases.last() else { return };
+/// Draws the phases over the leaders' bars in `list`, and returns their left and right x coordinates.
+pub(super) fn draw_phases(
+    scene: &TimelineScene<'_>,
+    played: &PlayedFailover,
+    list: &mut DisplayList,
+) -> Option<(f64, f64)> {
+    let last = played.phases.last()?;
     let left = scene.layout.x(played.failover.since.at as f64);
     let right = scene.layout.x(last.until as f64);
     move_labels_aside(scene, left, right, list);
@@ -90,6 +106,7 @@ pub(super) fn draw_phases(scene: &TimelineScene<'_>, played: &PlayedFailover, li
     if let Some(label) = lingering_label(scene, &played.failover, right) {
         list.text(label);
     }
+    Some((left, right))
 }
 
 /// A leader that kept working after the fault has its color on the top edge, from `left` until it was lost.
@@ -112,11 +129,11 @@ fn block(scene: &TimelineScene<'_>, left: f64, width: f64) -> PathBuilder {
     block
 }
 
-fn text_width(scene: &TimelineScene<'_>, text: &str) -> f64 {
+pub(super) fn text_width(scene: &TimelineScene<'_>, text: &str) -> f64 {
     Font::bold(LABEL_REM * scene.layout.rem).width(text)
 }
 
-fn move_labels_aside(scene: &TimelineScene<'_>, left: f64, right: f64, list: &mut DisplayList) {
+pub(super) fn move_labels_aside(scene: &TimelineScene<'_>, left: f64, right: f64, list: &mut DisplayList) {
     let padding = 0.4 * scene.layout.rem;
     list.shapes.retain_mut(|shape| {
         let Shape::Text(label) = shape else { return true };
@@ -193,59 +210,4 @@ fn lingering_label(scene: &TimelineScene<'_>, failover: &Failover, x: f64) -> Op
     let text = versions.into_iter().find(|text| at.0 + text_width(scene, text) < end)?;
     let color = Color::for_term(span.term.or(span.tenure).map(|term| term.number)).text();
     Some(Text { text, at, anchor: Anchor::Start, size, bold: true, color })
-}
-
-/// Puts the number of each of the story's rows at its moment.
-pub(super) fn draw_row_numbers(scene: &TimelineScene<'_>, failover: &Failover, list: &mut DisplayList) {
-    let layout = scene.layout;
-    if layout.width < MIN_TRACK_REM * layout.rem {
-        return;
-    }
-    let radius = 0.47 * layout.rem;
-    let size = LABEL_REM * layout.rem;
-    let mut marks = [
-        Some(failover.since),
-        failover.detection.map(|it| it.mark),
-        failover.first_setback(),
-        failover.win.as_ref().map(|it| it.mark),
-    ];
-    if failover.is_detected_late() {
-        marks.swap(1, 2);
-    }
-    let mut taken: Vec<f64> = Vec::new();
-    for (number, mark) in (1..).zip(marks.into_iter().flatten()) {
-        let mut x = layout.x(mark.max(failover.since).at as f64).max(radius);
-        while taken.iter().any(|other| (other - x).abs() < 2.0 * radius) {
-            x += 1.0;
-        }
-        taken.push(x);
-        let mut disc = PathBuilder::default();
-        disc.circle((x, radius), radius);
-        list.fill(Color::Primary, disc);
-        list.text(Text {
-            text: format!("{number}"),
-            at: (x, radius + 0.35 * size),
-            anchor: Anchor::Middle,
-            size,
-            bold: true,
-            color: Color::OnPrimary,
-        });
-    }
-    taken.extend(visible_markers(scene).iter().map(|marker| marker.x));
-    taken.push(layout.x(scene.sim.now() as f64));
-    let text = t!("failover-not-to-scale").to_owned();
-    let width = text_width(scene, &text);
-    let is_free = |&left: &f64| taken.iter().all(|&x| x + radius <= left || left + width < x - radius);
-    // The leftmost gap is best, because the playback speed indicator covers the right end of the track.
-    let gaps = taken.iter().map(|x| x + 1.5 * radius).chain([0.0]).filter(is_free);
-    if let Some(left) = gaps.reduce(f64::min).filter(|left| failover.ended.is_some() && left + width < layout.width) {
-        list.text(Text {
-            text,
-            at: (left, radius + 0.2 * size),
-            anchor: Anchor::Start,
-            size,
-            bold: false,
-            color: Color::Muted,
-        });
-    }
 }

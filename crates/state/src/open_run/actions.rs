@@ -51,10 +51,10 @@ impl OpenRun {
             self.set_playing(true);
         }
         self.refresh(Changes::all());
-        // The first row of a failover has already named its fault.
-        if self.is_captioned
-            || self.sim().accounts().latest_failover().is_none_or(|failover| failover.began.event < first_event)
-        {
+        // The first row of a failover or a stall has already named its fault.
+        let accounts = self.sim().accounts();
+        let began = accounts.latest_failover().map(|it| it.began).max(accounts.current_stall().map(|it| it.began));
+        if self.is_captioned || began.is_none_or(|began| began.event < first_event) {
             self.announce(t!("announce-user-action", action = applied.join(", ")));
         }
         if self.player.branch_number() != branch

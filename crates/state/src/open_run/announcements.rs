@@ -1,9 +1,9 @@
-//! Describes failovers and single events for screen readers.
+//! Describes failovers, stalls and single events for screen readers.
 
 use super::{OpenRun, Outcome};
 use conclave_engine::playback::{Milestone, MilestoneKind};
 use conclave_engine::sim::{EventId, MILLISECOND};
-use conclave_text::failover::{Row, RowKind, tell};
+use conclave_text::failover::{Row, RowKind, tell, tell_stall};
 use conclave_text::{describe_event, t, with_names};
 use std::ops::Range;
 
@@ -15,7 +15,7 @@ impl OpenRun {
         Some(t!("announce-event", ms = sim.now() / MILLISECOND, event = line.text))
     }
 
-    /// Announces each row of a failover once, or each ballot in a run without a leader.
+    /// Announces each row of a failover or a stall once, or each ballot in a run without a leader.
     pub(super) fn announce_progress(&mut self) {
         let unannounced = self.announced_until..self.sim().event_count();
         self.announced_until = unannounced.start.max(unannounced.end);
@@ -34,10 +34,14 @@ impl OpenRun {
 
     fn describe_new_rows(&self, since: EventId) -> Vec<String> {
         let sim = self.sim();
-        let Some(failover) = sim.accounts().latest_failover().filter(|failover| failover.last_change().event >= since)
-        else {
+        if sim.accounts().last_change().is_none_or(|mark| mark.event < since) {
             return Vec::new();
-        };
+        }
+        if let Some(stall) = sim.accounts().current_stall() {
+            let is_new = |row: &&Row| row.mark.is_some_and(|mark| mark.event >= since);
+            return tell_stall(&self.words(), sim, stall).rows.iter().filter(is_new).map(Row::in_full).collect();
+        }
+        let Some(failover) = sim.accounts().latest_failover() else { return Vec::new() };
         let is_new = |row: &&Row| row.mark.is_some_and(|mark| mark.max(failover.began).event >= since);
         let is_told = |row: &&Row| failover.is_eventful() || row.kind == RowKind::Win;
         tell(&self.words(), sim, failover).rows.iter().filter(is_new).filter(is_told).map(Row::in_full).collect()

@@ -5,7 +5,7 @@ use crate::open_run::OpenRun;
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND};
 use conclave_render::story::SPEEDS;
 use conclave_render::timeline::layout::{Lane, TimeWindow, TimelineLayout, lane_label_width, lanes_for};
-use conclave_render::timeline::widen_failover;
+use conclave_render::timeline::widen_latest;
 use conclave_render::timeline::{AutoZoom, TimelineScene};
 
 /// The visible range takes at least this much wall-clock time to play, so that it scrolls slowly enough to read.
@@ -118,11 +118,7 @@ impl Viewport {
             self.window = TimeWindow { from: 0.0, length: newest.max(MIN_RUN_LENGTH) as f64 };
             // The scale must not move under the pointer.
             if !self.side_by_side && !self.is_pressed() {
-                let played = run.player().timeline().failovers.latest(run.sim());
-                let expected = run.sim().failover_rules().timeout * 3 / 2;
-                self.knots = played
-                    .map(|played| widen_failover(&played, expected, newest, self.size.0 / self.rem))
-                    .unwrap_or_default();
+                self.knots = widen_latest(run.player().timeline(), run.sim(), newest, self.size.0 / self.rem);
             }
             return;
         }

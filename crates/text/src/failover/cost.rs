@@ -2,18 +2,44 @@
 
 use super::{Row, RowKind, Teller};
 use crate::formatting::{format_bytes, format_duration, format_node_set, printed_span};
+use crate::lookup::sentence_case;
 use crate::region_loss::describe_write_latency;
 use crate::step_down::describe_cause;
 use crate::store_damage::{describe_damage, describe_rejection};
+use crate::writes::describe_margin;
 use crate::{system, t};
-use conclave_engine::accounts::failover::{Cost, Faults, PhaseKind};
-use conclave_engine::sim::Micros;
+use conclave_engine::accounts::WriteCost;
+use conclave_engine::accounts::failover::{Cost, Faults, Mark, PhaseKind};
+use conclave_engine::accounts::stall::WriteStall;
+use conclave_engine::sim::{Micros, ProcessId, Safeguard};
+
+/// For how long no write could commit. `None` if writes were never blocked, or still are.
+pub(super) fn describe_write_cost(cost: &WriteCost) -> Option<String> {
+    if cost.continues {
+        return Some(t!("failover-cost-writes-continue").into());
+    }
+    let time: Option<Micros> = cost.outages.iter().map(|it| Some(printed_span(it.from, it.until?))).sum();
+    let is_total = cost.began_earlier || cost.outages.len() > 1;
+    Some(t!("failover-cost-writes", time = format_duration(time.filter(|&time| time > 0)?), is_total))
+}
+
+fn with_missed_runs(outage: Option<String>, count: u64) -> Option<String> {
+    let missed = t!("failover-cost-missed-runs", count);
+    match outage {
+        _ if count == 0 => outage,
+        Some(outage) => Some(t!("failover-cost-outage-and-missed", outage = outage.trim_end_matches('.'), missed)),
+        None => Some(sentence_case(&missed) + "."),
+    }
+}
 
 impl Teller<'_> {
     pub(super) fn cost(&self) -> Option<Row> {
         let cost = self.sim.accounts().cost(self.failover);
         let mut facts = self.describe_losses(&cost);
-        let system = system::cost(self.sim, self.failover);
+        let accounts = self.sim.accounts();
+        let scope = accounts.failover_scope(self.failover);
+        let system = self.failover.previous.map(|_| system::cost(self.sim, scope, Some(self.failover)));
+        let system = system.unwrap_or_default();
         facts.extend(system.damage);
         if cost.corrupting_writes > 0 {
             facts.push(t!("failover-cost-corrupted").into());
@@ -23,7 +49,7 @@ impl Teller<'_> {
             || self.failover.other_winners.iter().any(|other| self.sim.node(other.node).is_leader());
         let is_split = has_rival && self.sim.facts().has_split_brain();
         let is_alarming = !facts.is_empty() || is_split;
-        let mark = self.failover.ended.or(is_alarming.then_some(self.failover.began))?;
+        let mark = self.settled(&cost).or(is_alarming.then(|| self.failover.ended.unwrap_or(self.failover.began)))?;
         if let Some(write) = cost.rejection.filter(|_| !is_alarming) {
             // A token protects only the store.
             facts.extend((!self.sim.workload().calls_billing()).then(|| t!("failover-cost-fenced").into()));
@@ -32,10 +58,17 @@ impl Teller<'_> {
         if is_split {
             facts.push(t!("failover-cost-split-brain").into());
         }
-        let is_routine = facts.is_empty() && cost.overwritten.is_none();
+        let stall = accounts.stall_after(self.failover);
+        let is_routine = facts.is_empty() && cost.overwritten.is_none() && stall.is_none_or(|it| it.end.is_some());
         let after_title = facts.len().max(1);
-        facts.extend(self.describe_outage(&cost));
-        facts.extend(system.outage);
+        facts.extend(with_missed_runs(self.describe_outage(&cost), cost.missed_runs));
+        facts.extend(stall.map(|stall| {
+            let Some(end) = stall.period().until else { return t!("failover-cost-stalled").into() };
+            let margin = describe_margin(self.sim, stall.lack, true);
+            let time = format_duration(printed_span(stall.began.at, end));
+            t!("failover-cost-stall", time, leader = stall.leader, margin)
+        }));
+        facts.extend(system.delays);
         if facts.is_empty() {
             facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
         }
@@ -73,6 +106,15 @@ impl Teller<'_> {
         Some(Row { is_alarming, is_routine, ..Row::new(RowKind::Cost, Some(mark), title, facts) })
     }
 
+    /// The step since which the cost is known: the failover has ended, and writes have resumed or run into a stall.
+    fn settled(&self, cost: &Cost) -> Option<Mark> {
+        let ended = self.failover.ended?;
+        let Some(writes) = cost.writes.as_ref().filter(|it| !it.outages.is_empty()) else { return Some(ended) };
+        let stall = self.sim.accounts().stall_after(self.failover);
+        let is_first = self.failover.previous.is_none();
+        writes.resumed.or(stall.map(WriteStall::last_change)).or(is_first.then_some(ended)).map(|it| it.max(ended))
+    }
+
     fn describe_losses(&self, cost: &Cost) -> Vec<String> {
         let mut facts = Vec::new();
         if cost.lost_writes > 0 {
@@ -80,7 +122,7 @@ impl Teller<'_> {
         }
         if let Some(promotion) = cost.lossy_promotion() {
             let node = promotion.winner.node;
-            facts.push(t!("failover-cost-lost").into());
+            facts.extend((cost.lost_writes == 0).then(|| t!("failover-cost-lost").into()));
             if promotion.unreplicated > 0 {
                 facts.push(t!(
                     "failover-cost-unreplicated",
@@ -110,18 +152,18 @@ impl Teller<'_> {
     }
 
     fn describe_outage(&self, cost: &Cost) -> Option<String> {
-        let ended = self.failover.ended?;
+        self.failover.ended?;
+        if let Some(writes) = &cost.writes {
+            return describe_write_cost(writes);
+        }
         let phases = self.sim.accounts().phases_from(self.failover, self.failover.began.at);
         let outage = phases.iter().filter(|phase| phase.kind != PhaseKind::StillLeading);
         // Round as the phases do, so that the printed figures add up.
         let time = format_duration(outage.map(|phase| printed_span(phase.from, phase.until)).sum());
         if phases.iter().rposition(|phase| phase.kind == PhaseKind::StillLeading) == Some(0) {
             Some(t!("failover-cost-late-outage", time))
-        } else if cost.outage > 0 {
-            Some(t!("failover-cost-outage", time, has_quorums = self.sim.has_node_quorums()))
         } else {
-            let time = printed_span(ended.at - cost.without_replicas, ended.at);
-            (time > 0).then(|| t!("failover-cost-outage", time = format_duration(time), has_quorums = true))
+            (cost.outage > 0).then(|| t!("failover-cost-outage", time))
         }
     }
 
@@ -164,16 +206,7 @@ impl Teller<'_> {
             if self.overlap_end().is_some() && self.sim.node(leader).is_working() && !self.sim.has_terms() {
                 return None;
             }
-            let rejected_by = self.sim.inspect(leader).rejected_by;
-            let state = match self.sim.node(leader) {
-                node if !node.is_working() => "paused",
-                node if node.awaits_retransmission() => "backoff",
-                _ if self.sim.facts().can_write(leader) => "writing",
-                _ if self.sim.has_workload() && self.sim.is_store_fenced() && !self.sim.has_node_quorums() => "fenced",
-                _ if !rejected_by.is_empty() => "rejected",
-                _ => "powerless",
-            };
-            return Some(t!("failover-cost-lingers", leader, state, nodes = format_node_set(rejected_by)));
+            return Some(self.describe_stale_leader(leader));
         };
         let time = format_duration(printed_span(self.failover.win.as_ref()?.mark.at, until));
         Some(t!(
@@ -182,5 +215,21 @@ impl Teller<'_> {
             time,
             reason = describe_cause(self.words, self.sim, cost.step_down?.cause)
         ))
+    }
+
+    /// What a replaced leader that hasn't stepped down can still do.
+    fn describe_stale_leader(&self, leader: ProcessId) -> String {
+        let rejected_by = self.sim.inspect(leader).rejected_by;
+        let state = match (self.sim.node(leader), self.sim.facts().safeguard_against(leader)) {
+            (node, _) if !node.is_working() => "paused",
+            (node, _) if node.awaits_retransmission() => "backoff",
+            _ if self.sim.facts().can_write(leader) => "writing",
+            (_, Some(Safeguard::UniqueKey)) => "unique",
+            (_, Some(Safeguard::IdempotencyKey)) => "idempotent",
+            (_, Some(Safeguard::FencingToken)) if !self.sim.has_node_quorums() => "fenced",
+            _ if !rejected_by.is_empty() => "rejected",
+            _ => "powerless",
+        };
+        t!("failover-cost-lingers", leader, state, nodes = format_node_set(rejected_by))
     }
 }

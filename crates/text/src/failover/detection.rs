@@ -1,6 +1,6 @@
 //! The row that says who noticed, and how.
 
-use super::{Row, RowKind, Teller};
+use super::{Row, RowKind, Teller, service_name};
 use crate::formatting::{format_duration, format_instant, printed_span};
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
@@ -53,7 +53,7 @@ impl Teller<'_> {
 
     fn describe_head_start(&self, detection: Detection) -> Option<String> {
         let faults = self.name_later_faults(&self.failover.hastened_by)?;
-        let node = if self.sim.has_service() { self.service_name() } else { detection.process.to_string() };
+        let node = if self.sim.has_service() { service_name(self.sim) } else { detection.process.to_string() };
         let clause = match detection.means {
             Means::Ordered => return None,
             Means::Leaderless(_) | Means::AlreadyElecting => t!("failover-already-looking", node),

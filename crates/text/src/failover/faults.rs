@@ -1,18 +1,26 @@
 //! Names several faults in one clause.
 
-use super::Teller;
+use super::{service_kind, service_name};
 use crate::action_text::describe_fault;
 use crate::formatting::{format_list, format_node_set};
+use crate::lookup::Words;
 use crate::t;
 use conclave_engine::accounts::failover::Faults;
-use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, Micros, NodeSet, ProcessId, Target};
+use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, Micros, NodeSet, ProcessId, Simulation, Target};
 
 /// More kinds of fault than this are only counted. Details lists them.
 const MAX_CLAUSES: usize = 3;
 
-impl Teller<'_> {
+pub(super) struct FaultNamer<'a> {
+    pub words: &'a Words,
+    pub sim: &'a dyn Simulation,
+    /// The leader that the account is about.
+    pub leader: Option<ProcessId>,
+}
+
+impl FaultNamer<'_> {
     /// Such as "You crashed N2 and paused N3 and N4", without a period. `None` if there are no faults.
-    pub(super) fn name_faults(&self, faults: &Faults) -> Option<String> {
+    pub fn name(&self, faults: &Faults) -> Option<String> {
         let mut parts = Vec::new();
         for initiator in [Initiator::Script, Initiator::User] {
             let actions: Vec<&Action> =
@@ -29,30 +37,25 @@ impl Teller<'_> {
         (!parts.is_empty()).then(|| parts.join(", "))
     }
 
-    /// The faults that the cause doesn't name already.
-    pub(super) fn name_later_faults(&self, faults: &Faults) -> Option<String> {
-        self.name_faults(&faults.without(&self.failover.cause.faults))
-    }
-
-    pub(super) fn clause(&self, actions: &[&Action]) -> String {
+    pub fn clause(&self, actions: &[&Action]) -> String {
         let action = actions[0];
         if has_only_target(action) {
             // "Leader" comes last, so that it can't be read as a title of the other nodes.
             let (leaders, others): (Vec<&Action>, Vec<&Action>) =
-                actions.iter().partition(|it| it.target == self.failover.previous);
+                actions.iter().partition(|it| it.target == self.leader);
             let names: Vec<String> = [others, leaders]
                 .concat()
                 .iter()
                 .filter_map(|action| action.target.map(|process| (process, action.at)))
                 .map(|(process, at)| match process {
-                    _ if Some(process) == self.failover.previous
+                    _ if Some(process) == self.leader
                         && !matches!(action.fault, Fault::Restart(_))
                         && self.was_leader(process, at) =>
                     {
-                        t!("failover-the-leader", node = process, service = self.service)
+                        t!("failover-the-leader", node = process, service = service_kind(self.sim))
                     }
                     _ if self.sim.topology().servers == 1 && !process.is_node() => {
-                        t!("failover-service-object", service = self.service)
+                        t!("failover-service-object", service = service_kind(self.sim))
                     }
                     _ => process.to_string(),
                 })
@@ -62,7 +65,7 @@ impl Teller<'_> {
         match &action.fault {
             Fault::Drop(_) if actions.len() > 1 => t!("failover-dropped-messages", count = actions.len()),
             Fault::CutLink { .. } if let Some(node) = self.cut_from_service(actions) => {
-                t!("failover-cut-from-service", node, service = self.service_name())
+                t!("failover-cut-from-service", node, service = service_name(self.sim))
             }
             Fault::CutLink { .. } if actions.len() > 1 => t!("failover-cut-links", count = actions.len()),
             Fault::Partition(groups) if groups.len() > 2 => t!("failover-split-network", count = groups.len()),
@@ -106,7 +109,7 @@ impl Teller<'_> {
         }
         let topology = self.sim.topology();
         let first = NodeSet::up_to(topology.nodes) - second;
-        let is_first = match self.failover.previous.filter(|_| self.sim.has_service()) {
+        let is_first = match self.leader.filter(|_| self.sim.has_service()) {
             Some(leader) if self.sim.service_quorum().is_some() => first.contains(leader),
             _ if self.sim.has_service() => 2 * servers > topology.servers,
             _ => first.len() < second.len(),

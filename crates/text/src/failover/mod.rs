@@ -1,4 +1,4 @@
-//! Tells a [`Failover`] in the same rows for every algorithm. The story, Details, screen readers and reports all use them.
+//! Tells a [`Failover`] or a stall in the same rows for every algorithm. The story, Details, screen readers and reports all use them.
 
 mod cause;
 mod clock;
@@ -8,16 +8,19 @@ mod faults;
 mod phases;
 mod progress;
 mod setbacks;
+mod stall;
 mod win;
 
 pub use phases::{TimeSpent, describe_phase, phase_name};
+pub use stall::tell_stall;
 
 use crate::formatting::join_sentences;
 use crate::lookup::Words;
 use crate::names::Names;
 use crate::t;
-use conclave_engine::accounts::failover::{Choice, Failover, Mark, Means};
+use conclave_engine::accounts::failover::{Choice, Failover, Faults, Mark, Means};
 use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
+use faults::FaultNamer;
 
 const MAX_ROW_WORDS: usize = 45;
 
@@ -29,6 +32,11 @@ pub enum RowKind {
     Win,
     /// What is missing for a failover to finish. It takes the place of the win.
     Missing,
+    /// What kept writes from committing during a stall.
+    Lack,
+    /// What would end a stall. It takes the place of the end.
+    Outlook,
+    End,
     Cost,
 }
 
@@ -41,6 +49,9 @@ impl RowKind {
             RowKind::Setbacks => t!("failover-label-setbacks"),
             RowKind::Win => t!("failover-label-win"),
             RowKind::Missing => t!("failover-label-missing"),
+            RowKind::Lack => t!("stall-label-lack"),
+            RowKind::Outlook => t!("stall-label-outlook"),
+            RowKind::End => t!("stall-label-end"),
             RowKind::Cost => t!("failover-label-cost"),
         }
     }
@@ -102,7 +113,7 @@ impl Row {
     }
 }
 
-/// A failover in words.
+/// A failover or a stall in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Account {
     /// Such as "N3 took over after 880 ms". [`tell`] leaves it out until the failover has ended.
@@ -113,6 +124,17 @@ pub struct Account {
 }
 
 impl Account {
+    /// Applies the scenario's names.
+    fn new(sim: &dyn Simulation, outcome: Option<String>, mut rows: Vec<Row>) -> Account {
+        let names = Names::from_sim(sim);
+        for row in &mut rows {
+            for text in [&mut row.title, &mut row.text].into_iter().chain(&mut row.more) {
+                *text = names.apply(std::mem::take(text));
+            }
+        }
+        Account { outcome: outcome.map(|outcome| names.apply(outcome)), rows, phases: Vec::new() }
+    }
+
     /// The phases as running text.
     pub fn describe_phases(&self) -> String {
         join_sentences(&self.phases.iter().map(|phase| format!("{}.", phase.text)).collect::<Vec<_>>())
@@ -126,7 +148,6 @@ impl Account {
 /// Tells one of the failovers of `sim`, with the scenario's names.
 pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account {
     let teller = Teller { words, sim, failover, service: service_kind(sim) };
-    let names = Names::from_sim(sim);
     let rows = [
         Some(teller.cause()),
         teller.detection(),
@@ -139,16 +160,10 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
     if failover.is_detected_late() {
         rows.swap(1, 2);
     }
-    for row in &mut rows {
-        for text in [&mut row.title, &mut row.text].into_iter().chain(&mut row.more) {
-            *text = names.apply(std::mem::take(text));
-        }
-    }
     let phases = failover.winner().map(|_| sim.accounts().phases(failover)).unwrap_or_default();
     Account {
-        outcome: teller.outcome().map(|outcome| names.apply(outcome)),
-        rows,
         phases: phases.into_iter().map(|phase| TimeSpent::new(sim, failover, phase)).collect(),
+        ..Account::new(sim, teller.outcome(), rows)
     }
 }
 
@@ -161,6 +176,11 @@ pub(crate) fn service_kind(sim: &dyn Simulation) -> &'static str {
         Some(CoordinationState::Partition { .. }) => "partition",
         Some(CoordinationState::Queue { .. } | CoordinationState::Session { .. }) => "queue",
     }
+}
+
+fn service_name(sim: &dyn Simulation) -> String {
+    // Names replace the general phrase, but not a product's name.
+    t!("failover-service", service = if sim.labels().service.is_some() { "named" } else { service_kind(sim) })
 }
 
 struct Teller<'a> {
@@ -202,11 +222,19 @@ impl Teller<'_> {
 
     /// A node's name, or the name of the service that a server belongs to.
     fn name(&self, process: ProcessId) -> String {
-        if process.is_node() { process.to_string() } else { self.service_name() }
+        if process.is_node() { process.to_string() } else { service_name(self.sim) }
     }
 
-    fn service_name(&self) -> String {
-        // Names replace the general phrase, but not a product's name.
-        t!("failover-service", service = if self.sim.labels().service.is_some() { "named" } else { self.service })
+    fn namer(&self) -> FaultNamer<'_> {
+        FaultNamer { words: self.words, sim: self.sim, leader: self.failover.previous }
+    }
+
+    fn name_faults(&self, faults: &Faults) -> Option<String> {
+        self.namer().name(faults)
+    }
+
+    /// The faults that the cause doesn't name already.
+    fn name_later_faults(&self, faults: &Faults) -> Option<String> {
+        self.name_faults(&faults.without(&self.failover.cause.faults))
     }
 }

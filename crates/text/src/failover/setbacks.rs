@@ -1,6 +1,6 @@
 //! The rows that say what failed, and what is still missing.
 
-use super::{Row, RowKind, Teller};
+use super::{Row, RowKind, Teller, service_name};
 use crate::formatting::{format_duration, format_node_set, printed_span, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
@@ -31,7 +31,7 @@ impl Teller<'_> {
                         "failover-blocked-until",
                         time,
                         by_user = repair.initiator == Initiator::User,
-                        did = self.clause(&[repair])
+                        did = self.namer().clause(&[repair])
                     ),
                     None => t!("failover-blocked", time),
                 };
@@ -184,10 +184,10 @@ impl Teller<'_> {
             Obstacle::NoJointQuorum => t!("failover-obstacle-no-joint-quorum", past),
             Obstacle::NoValidQuorum => t!("failover-obstacle-no-valid-quorum", past),
             Obstacle::ServiceDown { members } => {
-                t!("failover-obstacle-service-down", past, members, service = self.service_name())
+                t!("failover-obstacle-service-down", past, members, service = service_name(self.sim))
             }
             Obstacle::ServiceUnreachable => {
-                t!("failover-obstacle-service-unreachable", past, service = self.service_name())
+                t!("failover-obstacle-service-unreachable", past, service = service_name(self.sim))
             }
             Obstacle::UnreachableFavorite(node) => t!("failover-obstacle-favorite", past, node),
             Obstacle::UnconfirmedFavorite { favorite, undecided } => {

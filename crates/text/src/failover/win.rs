@@ -1,6 +1,6 @@
 //! The row that says who won and why.
 
-use super::{Row, RowKind, Teller};
+use super::{Row, RowKind, Teller, service_name};
 use crate::formatting::{format_bytes, format_list, format_node_set, format_zxid};
 use crate::t;
 use conclave_engine::accounts::failover::{Absence, Choice, Faults, Head, Means, PhaseKind, Win};
@@ -122,8 +122,9 @@ impl Teller<'_> {
         ];
         let describe = |(absence, state)| {
             let nodes = absent(absence);
-            (!nodes.is_empty())
-                .then(|| t!("failover-absence", nodes = format_node_set(nodes), state, service = self.service_name()))
+            (!nodes.is_empty()).then(|| {
+                t!("failover-absence", nodes = format_node_set(nodes), state, service = service_name(self.sim))
+            })
         };
         let groups: Vec<String> = states.into_iter().filter_map(describe).collect();
         if groups.is_empty() {

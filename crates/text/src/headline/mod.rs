@@ -15,10 +15,11 @@ pub use regions::describe_region_failures;
 pub use status::{leader_title, status_title};
 pub use violations::describe_violation;
 
-use crate::failover::{Account, Counter, RowKind, tell};
+use crate::failover::{Account, Counter, RowKind, tell, tell_stall};
 use crate::formatting::join_sentences;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
+use crate::writes::describe_writability;
 use crate::{store_damage, store_writes};
 use conclave_engine::accounts::failover::{Activity, Failover};
 use conclave_engine::sim::Simulation;
@@ -37,21 +38,29 @@ pub enum Severity {
     Violation,
 }
 
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct WriteStatus {
+    pub can_commit: bool,
+    pub text: String,
+}
+
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Headline {
     pub severity: Severity,
     pub title: String,
+    /// Whether a write could commit now. `None` unless the nodes replicate writes.
+    pub writes: Option<WriteStatus>,
     /// What matters most now, for a view that has no room for the `account`.
     pub details: String,
     /// Set if `details` is a counter.
     pub counter: Option<Counter>,
-    /// The failover, while it is the news. Its outcome, if it has one, can replace the title.
+    /// The failover or stall, while it is the news. Its outcome, if it has one, can replace the title.
     pub account: Option<Account>,
 }
 
 impl Headline {
     pub fn new(severity: Severity, title: impl Into<String>, details: impl Into<String>) -> Headline {
-        Headline { severity, title: title.into(), details: details.into(), counter: None, account: None }
+        Headline { severity, title: title.into(), details: details.into(), ..Headline::default() }
     }
 
     /// The title to show above the rows of the account.
@@ -70,16 +79,24 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     }
     let headline = violation.unwrap_or_else(|| leadership_headline(words, sim));
     let names = Names::from_sim(sim);
-    Headline { title: names.apply(headline.title), details: names.apply(headline.details), ..headline }
+    let writes = sim.facts().writability().zip(describe_writability(sim));
+    Headline {
+        title: names.apply(headline.title),
+        writes: writes.map(|(fact, text)| WriteStatus { can_commit: fact.can_commit(), text: names.apply(text) }),
+        details: names.apply(headline.details),
+        ..headline
+    }
 }
 
 fn leadership_headline(words: &Words, sim: &dyn Simulation) -> Headline {
     let facts = sim.facts();
     let read = reads::read_note(words, sim);
-    let failover = sim.accounts().current_failover().filter(|_| read.is_none() || !reads::has_fresh_read(sim));
-    let mut account = failover.map(|failover| tell(words, sim, failover));
+    let is_read_news = read.is_some() && reads::has_fresh_read(sim);
+    let failover = sim.accounts().current_failover().filter(|_| !is_read_news);
+    let stall = sim.accounts().current_stall().filter(|_| !is_read_news);
+    let mut account = failover.map(|it| tell(words, sim, it)).or_else(|| Some(tell_stall(words, sim, stall?)));
     // An uneventful first election is told one row at a time, and leaves a cluster at rest.
-    let has_rows = failover.is_some_and(Failover::is_eventful);
+    let has_rows = failover.is_some_and(Failover::is_eventful) || stall.is_some();
     let is_ongoing = failover.is_some_and(|failover| failover.ended.is_none());
     let key_moment = store_headline(words, sim);
     let has_own_title = key_moment.is_some() || facts.has_split_brain();
@@ -125,6 +142,16 @@ fn summarize(sim: &dyn Simulation, account: &Account) -> Option<(String, Option<
     let last = account.rows.last()?;
     let text_of = |kind| account.row(kind).map(|row| (row.text.clone(), row.counter));
     match last.kind {
+        RowKind::Outlook => {
+            Some((format!("{}. {}", account.rows.iter().rfind(|it| it.kind == RowKind::Lack)?.title, last.text), None))
+        }
+        _ if let Some(end) = account.row(RowKind::End).filter(|_| !last.is_alarming) => {
+            let cost = account.row(RowKind::Cost).map(|cost| format!("{}.", cost.title));
+            Some((join_sentences(&[format!("{}.", end.title), cost.unwrap_or_default()]), None))
+        }
+        RowKind::Cost if !last.is_alarming && sim.facts().writability().is_some_and(|it| !it.can_commit()) => {
+            describe_writability(sim).map(|text| (text, None))
+        }
         RowKind::Cost if last.is_alarming => Some((last.in_full(), None)),
         RowKind::Cost if sim.facts().acting_leaders().len() > 1 && !last.text.is_empty() => text_of(RowKind::Cost),
         RowKind::Cost if failover.previous.is_none() => text_of(RowKind::Win),

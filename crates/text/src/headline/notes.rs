@@ -36,7 +36,7 @@ pub(super) fn disabled_rules(words: &Words, sim: &dyn Simulation) -> Option<Stri
 
 /// What there is to know about the cluster now, most important first, with the default names of the nodes.
 pub fn cluster_notes(words: &Words, sim: &dyn Simulation) -> Vec<String> {
-    let lost = sim.clients().write_counts().lost;
+    let lost = sim.facts().lost_writes().len();
     let notes = [
         read_note(words, sim),
         describe_snapshots(sim),

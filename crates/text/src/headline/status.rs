@@ -5,7 +5,7 @@ use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::Words;
 use crate::t;
 use conclave_engine::accounts::failover::{Activity, Defeat, Failover, Obstacle, Problem};
-use conclave_engine::sim::facts::Standing;
+use conclave_engine::sim::facts::{Missing, Standing, Writability};
 use conclave_engine::sim::{Node, ProcessId, QuorumKind, Simulation};
 
 /// The title, with the default names of the nodes.
@@ -33,8 +33,8 @@ pub fn status_title(words: &Words, sim: &dyn Simulation) -> String {
 
 /// The title for a node that considers itself leader.
 pub fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> String {
-    let replication = sim.replication();
-    let database = replication.is_some();
+    let database = sim.replication().is_some();
+    let is_stalled = |it: Writability| it.leader == Some(node) && it.missing.is_some_and(|it| it != Missing::Leader);
     match sim.node(node).standing() {
         Standing::ReplacedLeader => t!("headline-replaced", node),
         Standing::SuspendedLeader => t!("headline-suspended", node),
@@ -46,9 +46,7 @@ pub fn leader_title(words: &Words, sim: &dyn Simulation, node: ProcessId) -> Str
             database,
             service = t!("failover-service-object", service = service_kind(sim))
         ),
-        _ if replication.is_some_and(|state| state.awaited_standby.is_some()) => {
-            t!("headline-cannot-commit", node, database)
-        }
+        _ if sim.facts().writability().is_some_and(is_stalled) => t!("headline-cannot-commit", node, database),
         _ if sim
             .accounts()
             .latest_failover()

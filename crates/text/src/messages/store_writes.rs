@@ -147,7 +147,6 @@ pub fn summarize_corruption(workload: Job, stats: &WriteStats) -> String {
         Job::Partition => vec![if_any(stats.diverged, |count| t!("ledger-total-offsets", count))],
         Job::Scheduler => vec![
             if_any(stats.duplicate_runs, |count| t!("ledger-total-duplicate-jobs", count)),
-            if_any(stats.missed_runs, |count| t!("ledger-total-skipped-jobs", count)),
             if_any(stats.unfinished_runs, |count| t!("ledger-total-unfinished-jobs", count)),
         ],
     };

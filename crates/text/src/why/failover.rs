@@ -1,22 +1,45 @@
-//! Expands each row of a failover into the events and the rules behind it.
+//! Expands each row of a failover or a stall into the events and the rules behind it.
 
 use super::explainer::{Explainer, Section, message_of};
 use super::state_rules::RuleTopic;
-use crate::failover::{Row, RowKind, tell};
+use crate::failover::{Account, Row, RowKind, tell, tell_stall};
 use crate::headline::cluster_notes;
 use crate::lookup::Words;
 use crate::t;
 use conclave_engine::accounts::failover::{Failover, Faults, Mark};
+use conclave_engine::accounts::stall::WriteStall;
 use conclave_engine::sim::facts::StepDown;
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{Event, EventId, EventKind, LossReason, Role, Simulation};
 
 pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Vec<Section> {
-    let account = tell(words, sim, failover);
+    let is_latest = sim.accounts().latest_failover().is_some_and(|latest| latest.began == failover.began);
+    expand_rows(words, sim, &tell(words, sim, failover), is_latest, &|explainer, row| explainer.expand(failover, row))
+}
+
+pub(super) fn stall_sections(words: &Words, sim: &dyn Simulation, stall: &WriteStall) -> Vec<Section> {
+    expand_rows(words, sim, &tell_stall(words, sim, stall), true, &|explainer, row| match (row.kind, &stall.end) {
+        (RowKind::Cause, _) => explainer.add_faults(&stall.faults),
+        (RowKind::Lack, _) => row.mark.into_iter().for_each(|mark| explainer.add_step(mark)),
+        (RowKind::End, Some(end)) => {
+            explainer.add_faults(&end.repairs);
+            explainer.add_step(end.mark);
+        }
+        _ => {}
+    })
+}
+
+fn expand_rows(
+    words: &Words,
+    sim: &dyn Simulation,
+    account: &Account,
+    is_latest: bool,
+    expand: &dyn Fn(&mut Explainer, &Row),
+) -> Vec<Section> {
     let mut explainer = Explainer::new(words, sim);
     let mut sections = Vec::new();
     for row in &account.rows {
-        explainer.expand(failover, row);
+        expand(&mut explainer, row);
         let mut steps = std::mem::take(&mut explainer.steps);
         // An event belongs to the first row that it explains.
         steps.retain(|step| {
@@ -27,7 +50,6 @@ pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover)
         steps.sort_by_key(|step| step.event);
         sections.push(Section { label: row.kind.label(), text: row.with_details(), steps });
     }
-    let is_latest = sim.accounts().latest_failover().is_some_and(|latest| latest.began == failover.began);
     let notes = if is_latest { cluster_notes(words, sim) } else { Vec::new() };
     for (label, text) in
         [(t!("failover-label-phases"), account.describe_phases()), (t!("why-current-state"), notes.join(" "))]
@@ -57,7 +79,7 @@ impl Explainer<'_> {
                 failover.leading_attempt().into_iter().for_each(|attempt| self.add_step(attempt.began))
             }
             (RowKind::Cost, _) => self.expand_cost(failover),
-            (RowKind::Detection, None) => {}
+            (RowKind::Detection, None) | (RowKind::Lack | RowKind::Outlook | RowKind::End, _) => {}
         }
     }
 

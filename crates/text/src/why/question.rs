@@ -2,7 +2,7 @@
 
 use super::decision::chosen_value;
 use super::explainer::{Explainer, Explanation};
-use super::failover::sections;
+use super::failover::{sections, stall_sections};
 use crate::event_text::describe_event;
 use crate::formatting::format_number;
 use crate::lookup::Words;
@@ -21,7 +21,7 @@ pub enum Question {
     Headline,
     /// Asks why the event with this ID happened. To ask about a message, use its send event.
     Event(EventId),
-    /// Asks for the account of the latest failover.
+    /// Asks for the account of the latest failover, or of the current stall.
     Failover,
     /// Asks why single-decree Paxos chose its value, or has not chosen one yet.
     Decision,
@@ -69,7 +69,10 @@ pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Expla
         Question::Invariant(index) => explainer.explain_invariant(index),
     }
     let summary = explainer.summarize();
-    let mut sections = find_failover(sim, question).map(|failover| sections(words, sim, failover)).unwrap_or_default();
+    let mut sections = match sim.accounts().current_stall().filter(|_| question == Question::Failover) {
+        Some(stall) => stall_sections(words, sim, stall),
+        None => find_failover(sim, question).map(|failover| sections(words, sim, failover)).unwrap_or_default(),
+    };
     let (question, names) = (question_text(words, sim, question), Names::from_sim(sim));
     for section in &mut sections {
         section.text = names.apply(std::mem::take(&mut section.text));
@@ -121,6 +124,9 @@ pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) ->
             Some((_, value)) => return t!("why-question-value-chosen", value),
             None => t!("why-question-no-value").into(),
         },
+        Question::Failover if let Some(stall) = sim.accounts().current_stall() => {
+            t!("why-question-stall", past = stall.end.is_some())
+        }
         Question::Failover => match sim.accounts().latest_failover().and_then(Failover::winner) {
             _ if sim.accounts().latest_failover().is_some_and(|it| sim.accounts().cost(it).loses_writes()) => {
                 t!("why-question-lost-writes").into()

@@ -13,6 +13,7 @@ mod failover {
     mod tcp;
     mod unannounced_leaders;
     mod waits;
+    mod writes;
     mod zab_votes;
 }
 mod glossary;

@@ -37,7 +37,7 @@ fn grouped_node_items(session: Session, process: ProcessId) -> Vec<AnyView> {
     let takes_writes = is_leader || !session.elects_leader();
     let common =
         [ButtonAction::IsolateOrRejoin, if takes_writes { ButtonAction::Write } else { ButtonAction::TimeOutNow }];
-    let supported = common.into_iter().filter(|action| action.unsupported_reason(&session.words()).is_none());
+    let supported = common.into_iter().filter(|action| action.unsupported_reason(session).is_none());
     let mut items: Vec<_> =
         supported.map(|action| action_item(session, action, process, false, Session::apply_button_action)).collect();
     let omitted = [ButtonAction::CrashOrRestart, ButtonAction::PauseOrResume, common[0], common[1]];

@@ -124,8 +124,12 @@ impl ButtonAction {
     }
 
     /// Explains why the protocol lacks this action: election-only protocols have no reads or writes.
-    pub fn unsupported_reason(self, words: &Words) -> Option<&'static str> {
-        if matches!(self, ButtonAction::Write | ButtonAction::Read) { words.election_only_reason() } else { None }
+    pub fn unsupported_reason(self, session: Session) -> Option<&'static str> {
+        match self {
+            ButtonAction::Write if session.with_sim(|sim| sim.has_writable_databases()) => None,
+            ButtonAction::Write | ButtonAction::Read => session.words().election_only_reason(),
+            _ => None,
+        }
     }
 
     pub fn perform(self, session: Session, target: Option<ProcessId>) {
@@ -133,7 +137,7 @@ impl ButtonAction {
     }
 
     pub fn perform_with(self, session: Session, target: Option<ProcessId>, apply: Apply) {
-        if let Some(reason) = self.unsupported_reason(&session.words()) {
+        if let Some(reason) = self.unsupported_reason(session) {
             return session.show_notice(t!("action-refused", reason));
         }
         if self == ButtonAction::Write && !session.with_sim(|sim| sim.elects_leader()) {

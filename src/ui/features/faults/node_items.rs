@@ -42,7 +42,7 @@ pub(super) fn node_items(session: Session, process: ProcessId, omitted: &[Button
             || action == FREEZE_AGENT && !has_agent
             || is_follower && LEADER_ONLY_ACTIONS.contains(&action)
             || !session.elects_leader() && NOT_IN_SINGLE_DECREE.contains(&action);
-        !is_hidden && action.unsupported_reason(&session.words()).is_none()
+        !is_hidden && action.unsupported_reason(session).is_none()
     };
     let actions = ButtonAction::node_actions().into_iter().filter(is_offered);
     let (wipe, others): (Vec<_>, Vec<_>) = actions.partition(|&action| action == WIPE);

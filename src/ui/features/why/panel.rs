@@ -51,7 +51,8 @@ fn progress_of(sim: &dyn Simulation) -> EventId {
     let cost = sim.accounts().cost(failover);
     let writes = cost.corruption.iter().chain(&cost.rejection).map(|write| write.event);
     let attempts = failover.attempts.iter().map(|attempt| attempt.defeat.map_or(attempt.began, |(mark, _)| mark).event);
-    writes.chain(attempts).chain(cost.step_down.map(|it| it.step)).fold(failover.last_change().event, EventId::max)
+    let last_change = sim.accounts().last_change().map_or(0, |mark| mark.event);
+    writes.chain(attempts).chain(cost.step_down.map(|it| it.step)).fold(last_change, EventId::max)
 }
 
 /// Shows the explanation for the open question, with `footer` below the steps.

@@ -36,7 +36,7 @@ impl Faults {
         self.0.iter().all(|fault| other.contains(fault))
     }
 
-    pub(super) fn intersects(&self, other: &Faults) -> bool {
+    pub(crate) fn intersects(&self, other: &Faults) -> bool {
         self.0.iter().any(|fault| other.contains(fault))
     }
 

@@ -16,12 +16,13 @@
 //!
 //!    They [`revise`] it if the leader recovers, and other faults then depose it.
 //!
-//! `pace` names the faults that only changed the timing. They are told in other rows, unless the cause has them too.
+//! `absence` blames a stall. `pace` names the faults that only changed the timing. They are told in other rows, unless the cause has them too.
 //!
 //! Two processes are *connected* if both run and neither direction of their link is cut or in TCP's backoff. Packet loss, dropped messages
 //! and delays never disconnect them, however severe, and so lead to step 2. A leader is *disconnected* if it isn't
 //! connected to a quorum or to its service. In a ranking, it is if a follower can't hear it even through other nodes.
 
+pub(super) mod absence;
 mod breaks;
 mod faults;
 pub(super) mod orders;

@@ -1,10 +1,10 @@
-//! What a failover cost. Damage counts toward a failover until the next one begins.
+//! What a failover cost. Damage to data counts toward a failover until the next one begins, and never toward the first election.
 
 use super::{Failover, Problem, Win};
-use crate::accounts::Accounts;
+use crate::accounts::{Accounts, WriteCost};
 use crate::sim::facts::{Period, Step, StepDown, StepDownCause};
 use crate::sim::{
-    CoordinationState, LedgerEntry, Micros, NodeSet, Note, ProcessId, Promotion, Simulation, Tenure, WriteOutcome,
+    LedgerEntry, Micros, Note, ProcessId, Promotion, RequestId, RequestOutcome, Simulation, Tenure, WriteOutcome,
     WriteStats,
 };
 
@@ -12,7 +12,10 @@ use crate::sim::{
 pub struct Cost {
     /// The part of the failover that was an [outage](crate::sim::facts::Facts::outages).
     pub outage: Micros,
-    /// The acknowledged client writes that were lost.
+    /// When no write could commit. `None` unless the nodes replicate writes.
+    pub writes: Option<WriteCost>,
+    pub missed_runs: u64,
+    /// The writes that were lost after their clients had a confirmation.
     pub lost_writes: u64,
     /// The promotion of a database replica, which says what was never replicated.
     pub promotion: Option<Promotion>,
@@ -22,8 +25,6 @@ pub struct Cost {
     /// The latest corrupting write, and the latest stale write that was fenced.
     pub corruption: Option<LedgerEntry>,
     pub rejection: Option<LedgerEntry>,
-    /// For how long the old leader lacked the replicas to commit. This is no outage as long as it acts as leader.
-    pub without_replicas: Micros,
     /// The time with several leaders, if this failover decided between them.
     pub ended_overlap: Option<Period>,
     /// The tenure of an old leader that outlasted the win. It counts as ended once that node prevails again.
@@ -32,7 +33,8 @@ pub struct Cost {
     pub step_down: Option<StepDown>,
     /// Whether it was cut off, and stepped down on its own before it was replaced.
     pub gave_up: bool,
-    has_app: bool,
+    /// Whether a database's own clients, and not only its `wal_rate`, had written by the end of the failover.
+    has_clients: bool,
 }
 
 impl Cost {
@@ -40,9 +42,9 @@ impl Cost {
         self.lost_writes > 0 || self.lossy_promotion().is_some()
     }
 
-    /// The promotion, if it lost writes and there is no app whose `lost_writes` could be counted instead.
+    /// The promotion, if it lost writes and there are no clients whose `lost_writes` could be counted instead.
     pub fn lossy_promotion(&self) -> Option<&Promotion> {
-        self.promotion.as_ref().filter(|promotion| promotion.loses_writes() && !self.has_app)
+        self.promotion.as_ref().filter(|promotion| promotion.loses_writes() && !self.has_clients)
     }
 }
 
@@ -57,39 +59,20 @@ pub struct Overwritten {
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Damage {
-    lost_writes: u64,
+    lost_writes: Vec<RequestId>,
     overwritten: Option<Overwritten>,
     corruption: Option<LedgerEntry>,
     rejection: Option<LedgerEntry>,
     /// The store's totals when the failover began.
     store: WriteStats,
-    /// The in-sync replicas that must acknowledge the old leader's writes. It can't drop any without the controller.
-    replicas: NodeSet,
-    /// Since when one of them has been missing, and for how long one was missing before that.
-    lacks_replica_since: Option<Micros>,
-    without_replicas: Micros,
 }
 
 impl Damage {
     pub fn new(sim: &dyn Simulation) -> Damage {
-        let replicas = match sim.service_record().filter(|_| !sim.failover_rules().commits_alone) {
-            Some(CoordinationState::Partition { in_sync, .. }) => in_sync.into_iter().collect(),
-            _ => NodeSet::default(),
-        };
-        Damage { replicas, store: sim.store().stats, ..Damage::default() }
+        Damage { store: sim.store().stats, ..Damage::default() }
     }
 
-    pub fn check_replicas(&mut self, sim: &dyn Simulation, leader: ProcessId) {
-        let fetches =
-            |node| sim.node(node).known_leader() == Some(leader) && sim.node(leader).connected_nodes().contains(node);
-        if !self.replicas.nodes().all(fetches) {
-            self.lacks_replica_since.get_or_insert(sim.now());
-        } else if let Some(since) = self.lacks_replica_since.take() {
-            self.without_replicas += sim.now() - since;
-        }
-    }
-
-    pub fn record(&mut self, sim: &dyn Simulation, step: &Step) {
+    pub fn record_harm(&mut self, sim: &dyn Simulation, step: &Step) {
         if let Some(&write) = sim.kernel().harmful_write() {
             if write.outcome == WriteOutcome::Rejected {
                 self.rejection = Some(write);
@@ -97,7 +80,16 @@ impl Damage {
                 self.corruption = Some(write);
             }
         }
-        self.lost_writes = self.lost_writes.saturating_add_signed(step.lost_writes);
+        for &(id, is_lost) in &step.lost_writes {
+            if is_lost {
+                self.lost_writes.push(id);
+            } else {
+                self.lost_writes.retain(|&other| other != id);
+            }
+        }
+    }
+
+    pub fn record_overwrites(&mut self, sim: &dyn Simulation, step: &Step) {
         for &note in &step.notes {
             let (count, first) = match note {
                 Note::EntriesTruncated { first, last } => (last + 1 - first, Some(first)),
@@ -125,8 +117,11 @@ impl Accounts<'_> {
         let facts = self.sim.facts();
         let period = Period { from: failover.began.at, ..failover.period() };
         let end = period.until.unwrap_or(self.sim.now());
-        let next = self.failovers().get(self.failovers().partition_point(|other| other.began <= failover.began));
-        let store = next.map_or(self.sim.store().stats, |next| next.damage.store);
+        let next = self.failover_after(failover.began);
+        let store = failover.previous.map(|_| next.map_or(self.sim.store().stats, |next| next.damage.store));
+        let store = store.unwrap_or(failover.damage.store);
+        let scope = self.failover_scope(failover);
+        let mut requests = self.sim.clients().all().map(|(_, it)| it).take_while(|it| it.invoked.0 <= end);
         let earlier = &facts.tenures()[..facts.tenures().partition_point(|tenure| tenure.from <= period.from)];
         let old = earlier.iter().rfind(|tenure| Some(tenure.process) == failover.previous);
         let successor = failover.win.as_ref().filter(|win| Some(win.node) != failover.previous);
@@ -159,17 +154,18 @@ impl Accounts<'_> {
         Cost {
             corruption: failover.damage.corruption,
             rejection: failover.damage.rejection,
-            without_replicas: failover.damage.without_replicas
-                + failover.damage.lacks_replica_since.map_or(0, |since| end - since),
+            writes: self.sim.replicates_writes().then(|| self.write_cost(scope)),
+            missed_runs: failover.previous.map_or(0, |_| self.missed_runs(scope)),
             ended_overlap: overlap.copied(),
             outage: facts.outage_periods().total_between(period.from, end),
-            lost_writes: failover.damage.lost_writes,
+            lost_writes: facts.felt_losses(failover.damage.lost_writes.clone()).len() as u64,
+            has_clients: promotion.is_some()
+                && (facts.app().is_some() || requests.any(|it| !it.is_read && it.outcome != RequestOutcome::Rejected)),
             promotion,
             overwritten: failover.damage.overwritten,
             corrupting_writes: store.corrupted.saturating_sub(failover.damage.store.corrupted),
             fenced_writes: store.rejected.saturating_sub(failover.damage.store.rejected),
             lingering,
-            has_app: facts.app().is_some(),
             step_down,
             gave_up: is_cut_off && is_own_decision && lingering.is_none(),
         }

@@ -227,14 +227,21 @@ impl<'a> Accounts<'a> {
         self.failovers().last().map(Arc::as_ref)
     }
 
-    /// The latest failover, until something else happens: a fault after the old leader's last act, or a new challenger.
+    /// The latest failover, until something else happens: a stall, a fault after its last consequence, or a new challenger.
     pub fn current_failover(self) -> Option<&'a Failover> {
         let failover = self.latest_failover()?;
         let Some(ended) = failover.ended else { return Some(failover) };
+        if self.stalls().next_back().is_some_and(|stall| ended <= stall.began) {
+            return None;
+        }
         let cost = self.cost(failover);
         let writes = cost.corruption.iter().chain(&cost.rejection).map(|write| write.at);
-        let last_act =
-            writes.chain(cost.lingering.map(|old| old.until.unwrap_or(Micros::MAX))).fold(ended.at, Micros::max);
+        let ends = cost
+            .lingering
+            .map(|old| old.until)
+            .into_iter()
+            .chain(self.stall_after(failover).map(|it| it.period().until));
+        let last_act = writes.chain(ends.map(|until| until.unwrap_or(Micros::MAX))).fold(ended.at, Micros::max);
         (self.sim.facts().last_fault_at() <= last_act && self.challenger().is_none()).then_some(failover)
     }
 

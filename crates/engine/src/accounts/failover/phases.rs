@@ -3,6 +3,7 @@
 use super::activity::synchronizing_node;
 use super::{Failover, Mark, Means, Obstacle};
 use crate::accounts::Accounts;
+use crate::sim::facts::Period;
 use crate::sim::{Micros, NodeSet};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -142,24 +143,32 @@ impl Accounts<'_> {
         phases
     }
 
+    /// When no leader worked, in order. A leader that a service appointed doesn't work while it can't commit.
+    fn outages_between(self, from: Micros, until: Micros) -> Vec<Period> {
+        let facts = self.sim.facts();
+        let all = facts.outage_periods().all();
+        let later = &all[all.partition_point(|outage| outage.until.is_some_and(|end| end <= from))..];
+        let mut outages: Vec<Period> = later.iter().copied().take_while(|outage| outage.from < until).collect();
+        if self.sim.has_service() {
+            for blocked in facts.write_outages_during(from, until).iter().map(|it| it.period) {
+                outages.insert(outages.partition_point(|it| it.from <= blocked.from), blocked);
+            }
+        }
+        outages.retain(|outage| outage.from < until && outage.until != Some(outage.from));
+        outages
+    }
+
     /// The parts of a failover that ends at `end`. Where they overlap, the first one counts.
     fn spans(self, failover: &Failover, end: Micros) -> Vec<Phase> {
         let mut spans = Vec::new();
         let mut add = |kind, from, until| spans.push(Phase { kind, from, until });
-        let outages = self.sim.facts().outage_periods().all();
         // Without a service, the time before a healthy leader's loss is its challenger's timeout and election.
         let start = if self.sim.has_service() { 0 } else { failover.began.at };
         let mut working_since = None;
-        for outage in
-            &outages[outages.partition_point(|outage| outage.until.is_some_and(|until| until <= failover.began.at))..]
-        {
-            if outage.from >= end {
-                break;
-            }
-            if outage.until != Some(outage.from) {
-                add(PhaseKind::StillLeading, working_since.unwrap_or(start), outage.from);
-                working_since = Some(outage.until.unwrap_or(end));
-            }
+        for outage in self.outages_between(failover.began.at, end) {
+            let from = working_since.unwrap_or(start);
+            add(PhaseKind::StillLeading, from, outage.from.max(from));
+            working_since = working_since.max(Some(outage.until.unwrap_or(end)));
         }
         add(PhaseKind::StillLeading, working_since.unwrap_or(end), end);
         for stall in &failover.stalls {

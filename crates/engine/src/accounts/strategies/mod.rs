@@ -13,7 +13,7 @@ pub(super) use {quorum::Quorum, ranking::Ranking, service::Service};
 use super::algorithms::Rules;
 use super::blame::{self, Faults, Skips, pace, repairs_since};
 use super::failover::{Cause, Choice, Failover, Obstacle, Problem, Win};
-use super::{Findings, Moment};
+use super::{Findings, Moment, stall};
 use crate::sim::facts::StepDownCause;
 use crate::sim::journal::{Detection, Mark, Means, Reaction, Reader};
 use crate::sim::{ProcessId, Simulation};
@@ -65,7 +65,7 @@ struct FailoverReader<S> {
 }
 
 pub fn reader<S: Strategy>(rules: Rules) -> Box<dyn Reader> {
-    let findings = Findings { rules, failovers: Vec::new() };
+    let findings = Findings { rules, failovers: Vec::new(), stalls: Vec::new() };
     Box::new(FailoverReader {
         strategy: S::default(),
         findings,
@@ -102,9 +102,13 @@ impl<S: Strategy> Reader for FailoverReader<S> {
         if latest.ended == Some(Mark::now(sim)) || latest.win.as_ref().is_some_and(|win| win.mark == Mark::now(sim)) {
             self.update(Moment { detection: None, winner: None, ..now }, &mut latest);
         }
-        if step.lost_writes != 0 || step.has_failover_note() || sim.kernel().harmful_write().is_some() {
-            Arc::make_mut(&mut latest).damage.record(sim, step);
+        if latest.previous.is_some() && (!step.lost_writes.is_empty() || sim.kernel().harmful_write().is_some()) {
+            Arc::make_mut(&mut latest).damage.record_harm(sim, step);
         }
+        if step.has_failover_note() {
+            Arc::make_mut(&mut latest).damage.record_overwrites(sim, step);
+        }
+        stall::follow(&mut self.findings.stalls, sim, &latest);
         self.order = order.filter(|_| latest.ended != Some(Mark::now(sim)));
         self.skips = skips;
         let is_open = latest.ended.is_none();

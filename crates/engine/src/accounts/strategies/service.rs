@@ -77,7 +77,6 @@ impl Strategy for Service {
             head_start(now, failover, |_, _, _| true);
         }
         if let Some(leader) = failover.previous {
-            failover.damage.check_replicas(sim, leader);
             crashed_while_blocked(now, failover, leader);
         }
         if now.is_routine() && !is_new {

@@ -4,6 +4,7 @@ use super::failovers::PlayedFailovers;
 use super::lanes::Lanes;
 use super::messages::{Messages, Segment};
 use super::traffic::Traffic;
+use super::write_outages::PlayedWriteOutages;
 use crate::sim::{
     Action, ClientHistory, Event, EventId, EventKind, Flight, FlightState, Kernel, Simulation, StaleRead,
     check_linearizability,
@@ -21,6 +22,7 @@ pub struct TimelineIndex {
     pub messages: Messages,
     pub traffic: Traffic,
     pub failovers: PlayedFailovers,
+    pub write_outages: PlayedWriteOutages,
     /// All scripted and user actions played so far. Kept here because the simulation's history drops later ones on a
     /// rewind.
     pub actions: Vec<Action>,
@@ -53,6 +55,7 @@ impl TimelineIndex {
         }
         self.next_event = end;
         self.failovers.update(simulation);
+        self.write_outages.update(simulation);
         if std::mem::take(&mut self.clients_changed) {
             self.clients = kernel.clients.clone();
             self.stale_reads = OnceCell::new();
@@ -72,6 +75,7 @@ impl TimelineIndex {
         self.clients_changed = true;
         self.lanes.truncate(event);
         self.failovers.truncate(event);
+        self.write_outages.truncate(event);
         if let Some(since) = self.messages.truncate(event) {
             self.traffic.truncate_at(since, &self.messages);
         }

@@ -6,6 +6,7 @@ mod index;
 mod lanes;
 mod messages;
 mod traffic;
+mod write_outages;
 
 pub use failovers::{PlayedFailover, PlayedFailovers};
 pub use index::TimelineIndex;

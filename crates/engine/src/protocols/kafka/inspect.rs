@@ -2,6 +2,7 @@
 
 use super::broker::Broker;
 use super::disk::{Disk, Entry, PartitionState};
+use super::invariants::Invariants;
 use super::process::{Process, Timer};
 use super::settings::KafkaSettings;
 use crate::sim::cluster::term_and_role::Term;
@@ -11,6 +12,7 @@ use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
     CoordinationState, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Micros, ProcessId, Replica,
+    WorldView, WritePath,
 };
 
 /// Number of recent records that are listed for a broker.
@@ -37,6 +39,10 @@ impl Inspect for Process {
             Process::Controller(controller) => controller.leader_session_window(settings),
             Process::Broker(_) => None,
         }
+    }
+
+    fn write_path(view: &WorldView<'_, Process>, _: &Invariants, node: ProcessId) -> Option<WritePath> {
+        super::write_path::write_path(view, node)
     }
 
     fn legend(_: &KafkaSettings) -> Vec<LegendItem> {

@@ -5,7 +5,8 @@ use super::disk::{Entry, Record};
 use super::message::Message;
 use super::process::{Fx, Timer, rule};
 use super::rule_switches::Switch;
-use crate::sim::{Micros, Note, ProcessId, Reason, RequestId, Response};
+use super::settings::KafkaSettings;
+use crate::sim::{Micros, Note, ProcessId, Reason, RequestId, Response, Topology};
 use std::collections::BTreeMap;
 
 /// Maximum number of records in one fetch response.
@@ -207,10 +208,14 @@ impl Broker {
         }
     }
 
-    /// Whether the ISR has at least `min_insync` members, capped at the number of brokers.
+    /// `min_insync`, capped at the number of brokers.
+    pub(super) fn min_isr(&self, settings: &KafkaSettings, topology: Topology) -> u32 {
+        let minimum = if self.partition.tracks_elr() { self.partition.min_isr } else { settings.min_insync };
+        minimum.min(topology.nodes.into())
+    }
+
     fn has_min_isr(&self, fx: &Fx<'_>) -> bool {
-        let minimum = if self.partition.tracks_elr() { self.partition.min_isr } else { fx.settings.min_insync };
-        self.partition.isr.count_ones() >= minimum.min(fx.topology.nodes.into())
+        self.partition.isr.count_ones() >= self.min_isr(fx.settings, fx.topology)
     }
 
     /// Commits the records that all current and pending ISR members have, and acknowledges client writes. The high

@@ -30,6 +30,10 @@ pub enum Message {
     Fenced { epoch: u32 },
 }
 
+/// The kind numbers of the messages that replicate a write.
+pub(super) const FETCH: u8 = 3;
+pub(super) const RECORDS: u8 = 4;
+
 impl message::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind { id: "beat", fields: &[], purposes: &[Routine] },
@@ -46,8 +50,8 @@ impl message::Message for Message {
             Message::Heartbeat { .. } => 0,
             Message::LeaderAndIsr { .. } => 1,
             Message::AlterIsr { .. } => 2,
-            Message::Fetch { .. } => 3,
-            Message::Records { .. } => 4,
+            Message::Fetch { .. } => FETCH,
+            Message::Records { .. } => RECORDS,
             Message::Diverged { .. } => 5,
             Message::Fenced { .. } => 6,
         }

@@ -17,6 +17,7 @@ mod process;
 mod rule_switches;
 mod settings;
 mod shutdown;
+mod write_path;
 
 pub use process::Process;
 pub use rule_switches::{Switch, Switches};

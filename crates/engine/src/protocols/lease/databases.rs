@@ -10,7 +10,7 @@ use super::database::{
 use super::eligibility::Wal;
 use super::settings::LeaseSettings;
 use super::timelines::{NO_TIMELINE, Timelines};
-use crate::sim::{DatabaseStatus, Kernel, Micros, NodeSet, ProcessId, Status, WalPosition};
+use crate::sim::{CommitRule, DatabaseStatus, Kernel, Micros, NodeSet, ProcessId, Status, WalPosition, WritePath};
 
 /// What an agent can find out without sending a message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -262,6 +262,16 @@ impl Databases {
         }
         let required = self.get(view.topology.slot(node)).required_standbys;
         required.nodes().find(|&standby| !self.streams(view, node, standby))
+    }
+
+    pub(super) fn write_path(&self, view: &View<'_>, node: ProcessId) -> Option<WritePath> {
+        if !is_writable(view, node) || !is_working(view, node) {
+            return None;
+        }
+        let standbys = self.get(view.topology.slot(node)).required_standbys;
+        let rule = if standbys.is_empty() { CommitRule::Alone } else { CommitRule::Standbys(standbys) };
+        let streaming = view.topology.nodes().filter(|&replica| self.streams(view, node, replica));
+        Some(WritePath { rule, acknowledgers: streaming.chain([node]).collect(), joining: NodeSet::default() })
     }
 
     pub(super) fn acknowledges_writes(&self, view: &View<'_>, node: ProcessId) -> bool {

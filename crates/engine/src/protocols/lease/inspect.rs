@@ -2,13 +2,16 @@
 
 use super::candidate::Candidate;
 use super::disk::{Disk, Lease};
+use super::invariants::Invariants;
 use super::process::{Process, Timer};
 use super::settings::LeaseSettings;
 use crate::sim::journal::FailoverRules;
 use crate::sim::legend::{LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
-use crate::sim::{CoordinationState, DisplayValue, Inspect, Inspection, Micros, ProcessId, SubtitleKind};
+use crate::sim::{
+    CoordinationState, DisplayValue, Inspect, Inspection, Micros, ProcessId, SubtitleKind, WorldView, WritePath,
+};
 
 impl Inspect for Process {
     fn inspect(&self, disk: &Disk, inspection: &mut Inspection) {
@@ -39,6 +42,10 @@ impl Inspect for Process {
             Process::Candidate(candidate) if !settings.server_side_expiry => candidate.expiry_window(),
             _ => None,
         }
+    }
+
+    fn write_path(view: &WorldView<'_, Process>, checker: &Invariants, node: ProcessId) -> Option<WritePath> {
+        checker.databases.write_path(view, node)
     }
 
     fn legend(settings: &LeaseSettings) -> Vec<LegendItem> {

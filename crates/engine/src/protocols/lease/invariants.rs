@@ -22,7 +22,7 @@ pub struct Invariants {
     /// (`NO_OVERLAP`).
     suspended_at: Option<Micros>,
     promotions: Promotions,
-    databases: Databases,
+    pub(super) databases: Databases,
 }
 
 impl InvariantChecker<Process> for Invariants {

@@ -7,7 +7,7 @@ use super::message::Message;
 use super::service::Service;
 use super::settings::LeaseSettings;
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
-use crate::sim::protocol::{self, Protocol};
+use crate::sim::protocol::{self, Protocol, ProtocolSettings};
 use crate::sim::{AdminCommand, Effects, ProcessId, Reason, Request, RequestId, Response, Rule};
 
 pub type Fx<'a> = Effects<'a, Process>;
@@ -83,8 +83,10 @@ impl Protocol for Process {
         }
     }
 
-    fn on_client_request(&mut self, id: RequestId, _request: Request, fx: &mut Fx<'_>) {
-        fx.respond(id, Response::Rejected(Reason("keeps_no_values")));
+    fn on_client_request(&mut self, id: RequestId, request: Request, fx: &mut Fx<'_>) {
+        let is_database_read = matches!(request, Request::Read(_)) && fx.settings.has_writable_databases();
+        let reason = if is_database_read { "reads_not_simulated" } else { "keeps_no_values" };
+        fx.respond(id, Response::Rejected(Reason(reason)));
     }
 
     fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {

@@ -94,6 +94,8 @@ pub struct LeaseSettings {
     pub track_lifecycle: bool,
     /// A node whose timeline has diverged discards its extra WAL, so that it can follow the primary.
     pub use_pg_rewind: bool,
+    /// With `track_replicas`, the primary carries out a client's `request`. Otherwise only an app can write.
+    pub accept_requests: bool,
     /// The protocol rules that are disabled in this run.
     pub switches: Switches,
 }
@@ -132,6 +134,7 @@ impl LeaseSettings {
             wal_rate: 1_024,
             track_lifecycle: false,
             use_pg_rewind: false,
+            accept_requests: false,
             switches: Switches::default(),
         }
     }
@@ -180,6 +183,7 @@ impl LeaseSettings {
             compare_wal: true,
             track_replicas: true,
             track_lifecycle: true,
+            accept_requests: true,
             ..LeaseSettings::quick()
         }
     }
@@ -279,12 +283,17 @@ impl Settings for LeaseSettings {
         [28, "wal_rate"] wal_rate: Count(1..=1 << 30);
         [29, "track_lifecycle"] track_lifecycle: Bool;
         [30, "use_pg_rewind"] use_pg_rewind: Bool;
+        [31, "accept_requests"] accept_requests: Bool;
     }
 }
 
 impl ProtocolSettings for LeaseSettings {
     fn app_routing(&self) -> Option<Routing> {
         self.tracks_replicas().then_some(Routing::Proxy)
+    }
+
+    fn has_writable_databases(&self) -> bool {
+        self.tracks_replicas() && self.accept_requests
     }
 
     /// A response must arrive before its request times out, and before the holder's deadline.

@@ -4,7 +4,9 @@ use super::disk::{Acceptance, PaxosDisk};
 use super::invariants::Invariants;
 use super::leader::Leader;
 use super::membership::latest_voters;
+use super::message::{ACCEPT, ACCEPTED};
 use super::process::{Paxos, PaxosTimer, Phase};
+use super::rule_switches::Switch;
 use super::settings::{Mode, PaxosSettings};
 use super::value::Value;
 use super::{Ballot, Slot};
@@ -14,7 +16,7 @@ use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
 use crate::sim::{
     AcceptorState, DisplayValue, Inspect, Inspection, InspectorRow, LogCell, LogEntry, LogKind, NodeSet, ProcessId,
-    QuorumCount, QuorumKind, Replica, VoterChange, VoterStatus,
+    QuorumCount, QuorumKind, Replica, VoterChange, VoterStatus, WorldView, WritePath,
 };
 use std::collections::BTreeMap;
 
@@ -86,6 +88,15 @@ impl Inspect for Paxos {
                 vec![prepare, promise, accept, message(Shape::Reply, "accepted"), message(Shape::Reject, "nack")]
             }
         }
+    }
+
+    fn write_path(view: &WorldView<'_, Paxos>, _: &Invariants, node: ProcessId) -> Option<WritePath> {
+        let Phase::Leading(leader) = &view.process(node).filter(|_| view.kernel.is_up(node))?.phase else {
+            return None;
+        };
+        let ignores_promises = view.settings[0].switches.contains(Switch::AcceptAnyBallot);
+        let accepts = |other: &Paxos| other.promised <= leader.ballot || ignores_promises;
+        Some(view.kernel.majority_path(node, view.acknowledgers(node, [ACCEPT, ACCEPTED], accepts)))
     }
 
     fn failover_rules(settings: &PaxosSettings) -> FailoverRules {

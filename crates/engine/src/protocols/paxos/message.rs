@@ -51,6 +51,10 @@ pub enum PaxosMessage {
     ProbeReply { ballot: Ballot, seq: u64, has_leader: bool },
 }
 
+/// The kind numbers of the messages that replicate a write.
+pub(super) const ACCEPT: u8 = 2;
+pub(super) const ACCEPTED: u8 = 3;
+
 impl PaxosMessage {
     /// The ballot that the message refers to.
     pub(crate) fn ballot(&self) -> Ballot {
@@ -100,8 +104,8 @@ impl Message for PaxosMessage {
         match self {
             PaxosMessage::Prepare { .. } => 0,
             PaxosMessage::Promise { .. } => 1,
-            PaxosMessage::Accept { .. } => 2,
-            PaxosMessage::Accepted { .. } => 3,
+            PaxosMessage::Accept { .. } => ACCEPT,
+            PaxosMessage::Accepted { .. } => ACCEPTED,
             PaxosMessage::Nack { .. } => 4,
             PaxosMessage::Heartbeat { .. } => 5,
             PaxosMessage::HeartbeatReply { .. } => 6,

@@ -1,8 +1,11 @@
 //! Describes a Raft server's state for the inspector and the cluster view.
 
 use super::disk::Disk;
+use super::invariants::Invariants;
 use super::log::{Command, Entry, Log};
+use super::message::{APPEND_ENTRIES, APPEND_ENTRIES_REPLY};
 use super::role::{Leader, Role, Votes, progress_index};
+use super::rule_switches::Switch;
 use super::server::Raft;
 use super::settings::Settings;
 use super::timer::Timer;
@@ -12,8 +15,8 @@ use crate::sim::legend::{LegendItem, REPLY, VOTING, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
-    CastVote, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Members, ProcessId, QuorumCount,
-    QuorumKind, Replica, VoterChange, VoterStatus,
+    CastVote, CommitRule, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Members, ProcessId,
+    QuorumCount, QuorumKind, Replica, VoterChange, VoterStatus, WorldView, WritePath,
 };
 
 /// How many of the latest log entries are listed.
@@ -67,6 +70,19 @@ impl Inspect for Raft {
         inspection.deciding = deciding_state(disk.term, disk.vote, log_terms(&disk.log, inspection));
         add_log(&disk.log, 0, inspection);
         add_disk_rows(disk, inspection);
+    }
+
+    fn write_path(view: &WorldView<'_, Raft>, _: &Invariants, node: ProcessId) -> Option<WritePath> {
+        let raft = view.process(node).filter(|_| view.kernel.is_up(node))?;
+        let Role::Leader(leader) = &raft.role else { return None };
+        let ignores_terms = view.settings[0].switches.contains(Switch::AcceptStaleAppend);
+        let acknowledgers = view.acknowledgers(node, [APPEND_ENTRIES, APPEND_ENTRIES_REPLY], |other| {
+            let accepts_term = other.current_term <= raft.current_term || ignores_terms;
+            let is_rival = other.is_leader() && other.current_term >= raft.current_term;
+            accepts_term && !is_rival && !other.is_installing_snapshot()
+        });
+        let path = view.kernel.majority_path(node, acknowledgers);
+        Some(leader.transfer_target.map_or(path, |target| WritePath { rule: CommitRule::Handover(target), ..path }))
     }
 
     fn legend(_: &Settings) -> Vec<LegendItem> {

@@ -1,6 +1,8 @@
 //! Inspector output for a Zab server.
 
 use super::disk::{Disk, Txn};
+use super::invariants::Invariants;
+use super::message::{ACK, PROPOSAL};
 use super::process::Zab;
 use super::role::{Progress, ServerRole, ZabPhase};
 use super::settings::ZabSettings;
@@ -13,8 +15,8 @@ use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, RE
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
-    CastVote, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Members, ProcessId, QuorumCount,
-    QuorumKind, Replica, ServerRank, SubtitleKind, Topology, VoterStatus,
+    CastVote, CommitRule, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Members, NodeSet, ProcessId,
+    QuorumCount, QuorumKind, Replica, ServerRank, SubtitleKind, Topology, VoterStatus, WorldView, WritePath,
 };
 
 /// Number of recent transactions that are listed for a server.
@@ -105,6 +107,17 @@ impl Inspect for Zab {
             message(Shape::Command, "instruction"),
             ELECTION_TIMER,
         ]
+    }
+
+    fn write_path(view: &WorldView<'_, Zab>, _: &Invariants, node: ProcessId) -> Option<WritePath> {
+        let zab = view.process(node).filter(|it| view.kernel.is_up(node) && it.is_serving())?;
+        let ServerRole::Leading(leading) = &zab.role else { return None };
+        let acknowledgers = view.acknowledgers(node, [PROPOSAL, ACK], |other| {
+            let ServerRole::Following(following) = &other.role else { return false };
+            let learner = leading.learners.get(&other.me).filter(|it| it.progress == Progress::Synced);
+            following.leader == zab.me && learner.is_some_and(|it| it.connection == following.connection)
+        });
+        Some(WritePath { rule: CommitRule::Majority, acknowledgers, joining: NodeSet::default() })
     }
 
     fn failover_rules(settings: &ZabSettings) -> FailoverRules {

@@ -56,6 +56,10 @@ pub enum Packet {
     Voters(Voters),
 }
 
+/// The kind numbers of the messages that replicate a write.
+pub(super) const PROPOSAL: u8 = 10;
+pub(super) const ACK: u8 = 13;
+
 const VOTE_FIELDS: &[&str] = &["leader", "epoch", "zxid_epoch", "zxid_counter", "round"];
 const TXN_FIELDS: &[&str] = &["zxid_epoch", "zxid_counter", "value"];
 const ZXID_FIELDS: &[&str] = &["zxid_epoch", "zxid_counter"];
@@ -152,10 +156,10 @@ impl Packet {
             Packet::Diff { .. } => 7,
             Packet::Trunc { .. } => 8,
             Packet::Snap { .. } => 9,
-            Packet::Proposal(_) => 10,
+            Packet::Proposal(_) => PROPOSAL,
             Packet::Commit { .. } => 11,
             Packet::NewLeader { .. } => 12,
-            Packet::Ack { .. } => 13,
+            Packet::Ack { .. } => ACK,
             Packet::UpToDate => 14,
             Packet::Ping => 15,
             Packet::Pong => 16,

@@ -24,6 +24,12 @@ pub enum RequestOutcome {
     Unanswered,
 }
 
+impl RequestOutcome {
+    pub fn is_lost(self) -> bool {
+        matches!(self, RequestOutcome::Written { is_lost: true, .. })
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClientRequest {
     pub process: ProcessId,
@@ -66,7 +72,7 @@ pub struct ClientHistory {
     /// Every client request that reached a node, indexed by request ID minus 1.
     requests: Vec<ClientRequest>,
     /// Number of client writes that were never delivered because their target was not a running process.
-    unroutable_writes: u64,
+    pub unroutable_writes: u64,
     /// Total length of the finished write stalls, which are periods in which a write was waiting and nothing committed.
     stall_time: Micros,
     /// Start of the current stall, in which a write is waiting and nothing commits.
@@ -199,10 +205,11 @@ impl ClientHistory {
 
     /// The request ID, log index and digest of each lost write.
     pub fn lost_writes(&self) -> impl Iterator<Item = (RequestId, u64, WriteDigest)> {
-        self.all().filter_map(|(id, request)| match request.outcome {
+        let lost = self.all().filter_map(|(id, request)| match request.outcome {
             RequestOutcome::Written { index, digest: Some(digest), is_lost: true } => Some((id, index, digest)),
             _ => None,
-        })
+        });
+        lost.take(self.lost_writes as usize)
     }
 
     pub(crate) fn has_acknowledged_writes(&self) -> bool {

@@ -18,6 +18,7 @@ pub enum ValidationError {
     NoStore,
     NoApp,
     AppOrWork,
+    TooManyAttempts { rate: u64, max: u64 },
     NeedsProxy,
     NeedsPayments,
     NeedsBilling,

@@ -3,7 +3,8 @@
 use super::Facts;
 use crate::sim::system::app::{App, RequestState, request_of};
 use crate::sim::{
-    AppConfig, AppOutage, Event, EventKind, Micros, NodeSet, ProcessId, RequestOutcome, Routing, ShortText, Simulation,
+    AppConfig, AppOutage, Event, EventKind, Micros, NodeSet, ProcessId, RequestId, RequestOutcome, Routing, ShortText,
+    Simulation,
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -63,8 +64,18 @@ impl<'a> Facts<'a> {
         let (EventKind::ClientRequest { id, .. } | EventKind::ClientResponse { id, .. }) = event.kind else {
             return false;
         };
-        let request = self.kernel.clients.request(id).filter(|_| self.kernel.app.is_some());
-        request.is_some_and(|request| request_of(ShortText::from_u64(request.value)).is_some())
+        self.is_app_attempt(id)
+    }
+
+    /// Whether the client request `id` is one of the app's attempts.
+    pub fn is_app_attempt(self, id: RequestId) -> bool {
+        self.kernel.app.as_ref().is_some_and(|app| app.request_number(id).is_some())
+    }
+
+    /// Whether a node's acknowledgment of the write `id` reaches its client. Only the app's can get lost or come too late.
+    pub fn reaches_client(self, id: RequestId) -> bool {
+        let request = self.kernel.app.as_ref().and_then(|app| app.requests.get(app.request_number(id)? - 1));
+        request.is_none_or(|request| request.confirmed == Some(id))
     }
 }
 
@@ -87,6 +98,24 @@ impl AppFacts<'_> {
         let is_exhausted = self.app.requests.len() as u64 == crate::sim::MAX_SYSTEM_ITEMS;
         let ongoing = self.app.outages.ongoing(self.sim, &self.app.router).filter(|_| !is_exhausted);
         self.app.outages.finished.iter().copied().chain(ongoing).collect()
+    }
+
+    /// The ongoing outage, or else the last one. Of several in a row with one confirmation between them, as when a
+    /// proxy alternates between an old and a new primary, it is the longest.
+    pub fn latest_outage(self) -> Option<AppOutage> {
+        let outages = self.outages();
+        let run = outages.chunk_by(|one, next| one.period.until == Some(next.period.from)).next_back()?;
+        run.iter().copied().max_by_key(|it| (it.period.until.is_none(), it.period.length(self.sim.now())))
+    }
+
+    /// See [`Facts::felt_losses`].
+    pub(in crate::sim) fn keep_felt_losses(self, lost: &mut Vec<RequestId>) {
+        let requests = self.requests();
+        lost.retain(|&id| {
+            let Some(request) = self.app.request_number(id).map(|number| requests[number - 1]) else { return true };
+            let is_back = !self.sim.clients().request(id).is_some_and(|it| it.outcome.is_lost());
+            self.sim.facts().reaches_client(id) && (request.fate == RequestFate::Lost || is_back)
+        });
     }
 
     /// The median time from a request to its confirmation, among those that took one attempt.
@@ -125,7 +154,7 @@ impl AppFacts<'_> {
     }
 
     fn judge(self, state: &RequestState, commits: u32) -> AppRequest {
-        let attempt = state.confirmed.and_then(|id| self.sim.clients().request(id));
+        let attempt = state.finished_at.and(state.confirmed).and_then(|id| self.sim.clients().request(id));
         let (confirmation, is_lost) = match attempt.map(|attempt| (attempt.process, attempt.outcome)) {
             Some((node, RequestOutcome::Written { index, is_lost, .. })) => (Some((node, index)), is_lost),
             _ => (None, false),

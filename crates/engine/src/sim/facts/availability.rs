@@ -27,7 +27,7 @@ impl<'a> Facts<'a> {
     /// - **The other algorithms** are available while the application runs on one of the
     ///   [`acting_leaders`](Self::acting_leaders), even if that node is partitioned from the rest.
     ///
-    /// A write that is both sent and acknowledged during an outage divides it in two. Single-decree Paxos
+    /// A quorum that acknowledges a write during an outage, which was also sent in it, divides it in two. Single-decree Paxos
     /// [elects no leader](Simulation::elects_leader), so its one outage never ends.
     ///
     /// # Panics
@@ -112,7 +112,7 @@ impl Availability {
         let request = sim.clients().request(request);
         let Some(request) = request.filter(|request| request.invoked.1 >= self.outage_event) else { return };
         self.served_at = Some(sim.now());
-        if self.outages.is_ongoing() && sim.elects_leader() {
+        if self.outages.is_ongoing() && sim.has_node_quorums() && sim.elects_leader() {
             // A follower may have forwarded the write.
             self.end_outage(sim.now(), sim.node(request.process).known_leader().unwrap_or(request.process));
             self.begin_outage(sim);

@@ -1,7 +1,7 @@
-//! Whether each invoice or payment was made once, twice or never.
+//! Whether each invoice or payment was made once, twice or never, and whether jobs ran on schedule.
 
-use super::Facts;
-use crate::sim::{Charge, Job, MAX_SYSTEM_ITEMS, Micros, Repeat, WorkerStage};
+use super::{Facts, Period};
+use crate::sim::{Charge, Job, MAX_SYSTEM_ITEMS, Micros, MissedRuns, Repeat, WorkerStage};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ChargeFate {
@@ -52,6 +52,28 @@ impl<'a> Facts<'a> {
     /// Each attempt to repeat a charge, and what stopped it.
     pub fn repeats(self) -> &'a [Repeat] {
         &self.kernel.billing.repeats
+    }
+
+    /// The number of the scheduler's runs that hadn't started when the next one came due.
+    pub fn missed_runs(self) -> u64 {
+        self.kernel.store.schedule.missed(self.sim.now())
+    }
+
+    /// The latest stretches of [missed runs](Self::missed_runs), in order.
+    pub fn missed_run_gaps(self) -> impl Iterator<Item = MissedRuns> + 'a {
+        self.kernel.store.schedule.gaps(self.sim.now())
+    }
+
+    /// The wait of each invoice that went out more than one interval later than its work takes, or that still may.
+    pub fn late_invoices(self) -> Vec<Period> {
+        let work = self.kernel.workload;
+        let charges =
+            (1..).zip(self.charges()).filter(|(_, (_, fate))| work.job == Job::Invoices && *fate != ChargeFate::Never);
+        let waits =
+            charges.map(|(number, (it, _))| Period { from: number * work.interval, until: it.first.map(|(_, at)| at) });
+        let is_late =
+            |wait: &Period| wait.until.unwrap_or(self.sim.now()) > wait.from + work.interval + 2 * work.duration;
+        waits.filter(is_late).collect()
     }
 
     /// The longest time from an invoice's due time until it was sent, or from one payment to the next.

@@ -13,6 +13,11 @@
 //!
 //! For one node, ask for its [`Standing`].
 //!
+//! # When can no write commit?
+//!
+//! [`Facts::writability`] says whether one could commit now, and [`Facts::write_outages`] when none could. State a cost
+//! in these terms wherever the nodes replicate writes.
+//!
 //! # When is there no leader?
 //!
 //! Use [`Facts::outages`] unless you need one of the other published numbers.
@@ -44,6 +49,8 @@ mod step;
 mod step_downs;
 mod tenures;
 mod transitions;
+mod verdicts;
+mod writability;
 mod writes;
 
 pub use app::{AppFacts, AppRequest, RequestFate};
@@ -61,6 +68,7 @@ pub(crate) use step::{Step, has_purpose};
 pub use step_downs::{StepDown, StepDownCause};
 pub use tenures::{IssuedToken, Tenure};
 pub use transitions::{Transition, TransitionKind};
+pub use writability::{Missing, Writability, WriteOutage};
 pub use writes::{Fate, UncommittedEntry, Write, Writes};
 
 use super::{Kernel, Simulation};

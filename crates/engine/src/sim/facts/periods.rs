@@ -20,6 +20,11 @@ impl Period {
     pub fn length(self, now: Micros) -> Micros {
         self.until.unwrap_or(now) - self.from
     }
+
+    /// How much of it lies between the times `from` and `until`, which must not be in the future.
+    pub fn share_of(self, from: Micros, until: Micros) -> Micros {
+        self.until.unwrap_or(until).min(until).saturating_sub(self.from.max(from))
+    }
 }
 
 /// The stretches of a run in which a condition held.
@@ -49,8 +54,7 @@ impl Periods {
 
     /// For how long the condition held between the times `from` and `until`, which must not be in the future.
     pub fn total_between(&self, from: Micros, until: Micros) -> Micros {
-        let share = |period: &Period| period.until.unwrap_or(until).min(until).saturating_sub(period.from.max(from));
-        self.0.iter().map(share).sum()
+        self.0.iter().map(|period| period.share_of(from, until)).sum()
     }
 
     /// Continues the latest period if it ended at `now`, and returns whether it did.

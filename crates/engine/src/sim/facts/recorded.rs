@@ -3,6 +3,7 @@
 use super::availability::Availability;
 use super::step::Step;
 use super::transitions::TransitionTracker;
+use super::writability::WriteOutages;
 use super::{Candidacies, Commits, Elections, Facts, StepDown};
 use crate::sim::cluster::term_and_role::{Role, RoleState};
 use crate::sim::journal::{Journal, Reader};
@@ -58,6 +59,7 @@ impl<'a> Facts<'a> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecordedFacts {
     pub(in crate::sim) availability: Availability,
+    pub(in crate::sim) write_outages: WriteOutages,
     pub(in crate::sim) journal: Journal,
     pub(crate) reader: Option<Box<dyn Reader>>,
     /// Whether the reader wants to see routine steps too.
@@ -108,6 +110,12 @@ impl RecordedFacts {
         if kernel.changes.verdicts {
             self.record_violations(sim);
         }
+    }
+
+    /// Whether a routine step can matter too. Any message may end a write outage.
+    #[inline]
+    pub(in crate::sim) fn is_attentive(&self) -> bool {
+        self.is_reader_attentive || self.write_outages.is_ongoing()
     }
 
     fn record_violations(&mut self, sim: &dyn Simulation) {

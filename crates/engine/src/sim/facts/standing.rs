@@ -85,30 +85,6 @@ impl Facts<'_> {
         })
     }
 
-    /// Whether `node` acts as leader, and nothing stops its writes: neither a quorum, nor its replicas, nor fencing.
-    pub fn can_write(self, node: ProcessId) -> bool {
-        let sim = self.sim;
-        if !self.acting_leaders().contains(node) || !sim.node(node).is_working() {
-            return false;
-        }
-        let writes_to_store =
-            sim.has_workload() && !sim.is_store_fenced() && !sim.network().is_cut(node, ProcessId::Store);
-        let commits = if sim.has_node_quorums() {
-            leads_quorum(sim, node)
-        } else {
-            let has_own_data = !sim.has_workload() || sim.replication().is_some();
-            sim.node(node).standing() != Standing::ReplacedLeader
-                || has_own_data && sim.failover_rules().commits_alone
-                || !sim.has_service()
-        };
-        writes_to_store || commits
-    }
-
-    /// Whether several leaders [can write](Self::can_write). An old leader that can't is harmless.
-    pub fn has_split_brain(self) -> bool {
-        self.has_rival_claims() && self.acting_leaders().nodes().filter(|&node| self.can_write(node)).count() > 1
-    }
-
     /// Of several nodes that consider themselves leader, the one that has done so the longest.
     pub fn earliest_rival(self) -> Option<ProcessId> {
         self.open_tenures().next().filter(|_| self.has_rival_claims()).map(|tenure| tenure.process)

@@ -22,8 +22,8 @@ pub(crate) struct Step {
     /// When the timer that fired had been set.
     pub timer_set: Mark,
     pub was_timer_set_by_message: bool,
-    /// The acknowledged writes that were lost, less those that came back.
-    pub lost_writes: i64,
+    /// The acknowledged writes that were lost (`true`) or came back.
+    pub lost_writes: Vec<(RequestId, bool)>,
     /// The newest of the writes that were acknowledged.
     pub acknowledged: Option<RequestId>,
 }
@@ -34,13 +34,13 @@ impl Step {
         if starts_step {
             (self.process, self.trigger, self.started) = (Some(process), Some(*kind), NodeSet::default());
             (self.delivery, self.reason, self.acknowledged) = (None, None, None);
-            self.lost_writes = 0;
+            self.lost_writes.clear();
             self.notes.clear();
             self.sent.clear();
         }
         match *kind {
-            EventKind::WriteLost { .. } => self.lost_writes += 1,
-            EventKind::WriteRecovered { .. } => self.lost_writes -= 1,
+            EventKind::WriteLost { id, .. } => self.lost_writes.push((id, true)),
+            EventKind::WriteRecovered { id, .. } => self.lost_writes.push((id, false)),
             EventKind::Note(note) => self.notes.push(note),
             EventKind::Sent { message, .. } => self.sent.push((message.kind, message.from, message.to)),
             EventKind::Started { .. } if process.is_node() => self.started = self.started | process.into(),

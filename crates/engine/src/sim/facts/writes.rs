@@ -39,7 +39,7 @@ pub struct UncommittedEntry {
 pub struct Writes {
     /// `None` if the algorithm keeps no log.
     pub log_kind: Option<LogKind>,
-    /// Every write that reached a node, in order.
+    /// Every write that reached a node, in order, except the app's. Those are in [`Facts::app`].
     pub requests: Vec<Write>,
     /// In log order.
     pub uncommitted: Vec<UncommittedEntry>,
@@ -52,9 +52,24 @@ impl Facts<'_> {
         Writes::of(self.sim)
     }
 
-    /// The most acknowledged writes that were lost at any one time. A later leader can bring a lost write back.
+    /// The writes that their clients know to be confirmed, and that the cluster no longer has.
+    pub fn lost_writes(self) -> Vec<RequestId> {
+        self.felt_losses(self.kernel.clients.lost_writes().map(|(id, ..)| id).collect())
+    }
+
+    /// Of the `lost` writes that a node acknowledged, those that a client has lost. The app hasn't if the confirmation
+    /// never reached it, or if another of its attempts survives.
+    pub fn felt_losses(self, mut lost: Vec<RequestId>) -> Vec<RequestId> {
+        if let Some(system) = self.kernel.system.filter(|_| !lost.is_empty()) {
+            (system.keep_felt_losses)(self.sim, &mut lost);
+        }
+        lost
+    }
+
+    /// The most writes that were [lost](Self::lost_writes) at any one time. A later leader can bring a lost write back.
     pub fn peak_lost_writes(self) -> u64 {
-        self.kernel.clients.peak_lost_writes
+        // Only the app's own record tells which acknowledgments reached it.
+        if self.kernel.app.is_some() { self.lost_writes().len() as u64 } else { self.kernel.clients.peak_lost_writes }
     }
 }
 
@@ -92,23 +107,27 @@ impl Writes {
                 }
             }
         }
-        Writes {
-            log_kind,
-            requests: find_fates(sim, commits.values(), &stored),
-            uncommitted: Vec::from_iter(uncommitted),
+        let mut committed: Vec<ShortText> = commits.values().collect();
+        // A database has no log to inspect. A write in the primary's WAL takes effect once no standby holds it up.
+        let primary = sim.facts().writability().filter(|it| it.can_commit()).and_then(|it| it.leader);
+        for (index, &(_, value)) in (1..).zip(&sim.kernel().database_writes) {
+            if sim.topology().nodes().any(|node| sim.has_database_write(node, index)) {
+                stored.insert(value);
+            }
+            if primary.is_some_and(|node| sim.has_database_write(node, index)) {
+                committed.push(value);
+            }
         }
+        Writes { log_kind, requests: find_fates(sim, committed, &stored), uncommitted: Vec::from_iter(uncommitted) }
     }
 }
 
 /// Logs identify a write only by its value. Among equal values, the acknowledged writes account for the commits first.
-fn find_fates(
-    sim: &dyn Simulation,
-    committed: impl Iterator<Item = ShortText>,
-    stored: &BTreeSet<ShortText>,
-) -> Vec<Write> {
+fn find_fates(sim: &dyn Simulation, committed: Vec<ShortText>, stored: &BTreeSet<ShortText>) -> Vec<Write> {
     let mut unclaimed: BTreeMap<ShortText, usize> = BTreeMap::new();
-    committed.for_each(|value| *unclaimed.entry(value).or_default() += 1);
-    let requests = sim.kernel().clients.all().filter(|(_, request)| !request.is_read);
+    committed.into_iter().for_each(|value| *unclaimed.entry(value).or_default() += 1);
+    let requests =
+        sim.kernel().clients.all().filter(|&(id, request)| !request.is_read && !sim.facts().is_app_attempt(id));
     let mut writes: Vec<Write> = requests
         .map(|(id, request)| Write {
             id,
@@ -124,7 +143,7 @@ fn find_fates(
         let commits = unclaimed.entry(write.value).or_default();
         write.fate = match (write.outcome, *commits > 0, stored.contains(&write.value)) {
             (RequestOutcome::Written { is_lost: true, .. }, ..) | (_, true, false) => Fate::Lost,
-            (_, true, true) => Fate::Committed,
+            (RequestOutcome::Written { .. }, ..) | (_, true, true) => Fate::Committed,
             (_, false, true) => Fate::Stored,
             (_, false, false) => Fate::Absent,
         };

@@ -112,6 +112,9 @@ impl Kernel {
     /// Restarts each leader's workload if the configured kind of work (`Job`) changed. A paused leader restarts when it
     /// resumes.
     pub(crate) fn change_job(&mut self) {
+        if (self.store.job, self.store.schedule.interval) != (self.workload.job, self.workload.interval) {
+            self.store.schedule.restart(self.now, self.workload.interval);
+        }
         if self.store.job == self.workload.job {
             return;
         }

@@ -51,11 +51,22 @@ impl Kernel {
         self.facts.journal.configured_by.get(&own.unwrap_or(ConfigKey::Network(network_key)))?.clone()
     }
 
+    /// The setting that decides a link's packet loss.
+    fn loss_key(&self, from: ProcessId, to: ProcessId) -> ConfigKey {
+        let own = self.network.link(from, to).overrides.loss.map(|_| ConfigKey::LinkLoss(from, to));
+        own.unwrap_or(ConfigKey::Network(NetworkConfig::LOSS_KEY))
+    }
+
     fn cause_of_packet_loss(&self, from: ProcessId, to: ProcessId) -> Culprit {
-        self.set_by(
-            self.network.link(from, to).overrides.loss.map(|_| ConfigKey::LinkLoss(from, to)),
-            NetworkConfig::LOSS_KEY,
-        )
+        self.facts.journal.configured_by.get(&self.loss_key(from, to))?.clone()
+    }
+
+    /// The action because of which a link that isn't cut loses all its messages, or all of one kind.
+    pub(crate) fn cause_of_total_loss(&self, from: ProcessId, to: ProcessId) -> Option<&Arc<InjectedFault>> {
+        if self.network.drops_everything(from, to) && !self.network.is_cut(from, to) {
+            return self.facts.journal.configured_by.get(&self.loss_key(from, to))?.as_ref();
+        }
+        self.standing_drop(from, to, None)?.action.as_ref()
     }
 
     #[inline(never)]

@@ -241,6 +241,20 @@ impl Kernel {
         self.drop_filters.iter().position(|filter| self.matches(message, filter.kind, filter.from, filter.to))
     }
 
+    /// The filter that drops every message of this `kind` on a link. Without a kind, any such filter counts.
+    pub(in crate::sim) fn standing_drop(
+        &self,
+        from: ProcessId,
+        to: ProcessId,
+        kind: Option<u8>,
+    ) -> Option<&DropFilter> {
+        self.drop_filters.iter().filter(|filter| !filter.once).find(|filter| {
+            let kind = kind.or(filter.kind).unwrap_or_default();
+            let message = MessageRef { from, to, nth: 0, kind, values: FieldValues::default() };
+            self.matches(&message, filter.kind, filter.from, filter.to)
+        })
+    }
+
     fn apply_drop_filter(&mut self, index: usize, flight: Flight) {
         let once = self.drop_filters[index].once;
         self.journal_drop(flight, self.drop_filters[index].action.clone(), !once);

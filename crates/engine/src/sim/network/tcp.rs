@@ -14,13 +14,15 @@ const GIVE_UP_AFTER: Micros = 924_600 * MILLISECOND;
 pub const MAX_TCP_BACKLOG: usize = 1_024;
 
 /// The state of a sender that waits to retransmit.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct Backoff {
     since: Micros,
     retry_at: Micros,
     backlog: u16,
     /// Whether a cut has stopped any of the attempts, as opposed to random loss alone.
     pub follows_cut: bool,
+    /// Whether a cut or total packet loss has.
+    was_hopeless: bool,
     /// Whether the receiver has yet to learn that the previous connection was closed.
     owes_reset: bool,
 }
@@ -46,17 +48,24 @@ impl Network {
         self.is_intact(one, other) && !self.is_linked(one, other)
     }
 
+    /// Whether TCP gets nothing through in this direction, or did so and has yet to retransmit.
+    pub(in crate::sim) fn is_tcp_dead(&self, from: ProcessId, to: ProcessId) -> bool {
+        self.is_hopeless(from, to) || self.link(from, to).backoff.is_some_and(|backoff| backoff.was_hopeless)
+    }
+
+    /// Acknowledgments are cumulative, so the way back matters only if it loses all of them.
+    fn is_hopeless(&self, from: ProcessId, to: ProcessId) -> bool {
+        self.drops_everything(from, to) || self.drops_everything(to, from)
+    }
+
     pub(crate) fn cancel_backoff(&mut self, one: ProcessId, other: ProcessId) {
         self.link_mut(one, other).backoff = None;
         self.link_mut(other, one).backoff = None;
     }
 
-    /// Acknowledgments are cumulative, so the way back matters only if it loses all of them.
     fn loses_packet(&mut self, from: ProcessId, to: ProcessId) -> bool {
         let loss = self.link(from, to).overrides.loss.unwrap_or(self.config.loss);
-        self.drops_everything(from, to)
-            || self.drops_everything(to, from)
-            || self.link_mut(from, to).rng.bernoulli(loss)
+        self.is_hopeless(from, to) || self.link_mut(from, to).rng.bernoulli(loss)
     }
 }
 
@@ -87,10 +96,12 @@ impl Kernel {
         let back = self.network.latency(to, from);
         let round_trip = (out.0 + out.1 + back.0 + back.1) / 2;
         let is_severed = self.network.is_severed(from, to);
-        let first = Backoff { since: now, retry_at: now, backlog: 0, follows_cut: false, owes_reset: false };
+        let is_hopeless = self.network.is_hopeless(from, to);
+        let first = Backoff { since: now, retry_at: now, ..Backoff::default() };
         let backoff = self.network.link_mut(from, to).backoff.get_or_insert(first);
         backoff.owes_reset |= owes_reset;
         backoff.follows_cut |= is_severed;
+        backoff.was_hopeless |= is_hopeless;
         backoff.retry_at = now + (now - backoff.since).max(MIN_RTO + round_trip).min(MAX_RTO);
         self.queue.push(backoff.retry_at, QueueItem::Retransmit { from, to });
         let Backoff { since, retry_at, .. } = *backoff;

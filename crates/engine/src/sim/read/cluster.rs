@@ -109,6 +109,9 @@ impl dyn Simulation {
 
     /// How many of the service's members can work together. `None` unless the scenario places them in regions.
     pub fn service_quorum(&self) -> Option<ServiceQuorum> {
-        self.kernel().service_quorum()
+        let quorum = self.kernel().service_quorum()?;
+        // A fault that hits the one simulated server stops all of its members.
+        let is_stopped = self.topology().servers == 1 && !self.node(ProcessId::Server(1)).is_up();
+        Some(if is_stopped && quorum.has_majority() { ServiceQuorum { available: 0, ..quorum } } else { quorum })
     }
 }

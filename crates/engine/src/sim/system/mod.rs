@@ -28,6 +28,7 @@ pub(super) trait Host {
 pub(super) struct Hooks {
     pub after_step: fn(&mut dyn Host),
     pub run_task: fn(&mut dyn Host, u32),
+    pub keep_felt_losses: fn(&dyn Simulation, &mut Vec<RequestId>),
     pub query_runs: fn(&mut Kernel, ProcessId, StoreMessage) -> Option<StoreMessage>,
     pub call_billing: fn(&mut Kernel, ProcessId, u64),
 }
@@ -42,6 +43,7 @@ pub fn register_system() {
             billing::record_payments(host.kernel_mut());
         },
         run_task: app::run_task,
+        keep_felt_losses: |sim, lost| sim.facts().app().into_iter().for_each(|app| app.keep_felt_losses(lost)),
         query_runs: billing::query_runs,
         call_billing: billing::handle_call,
     });

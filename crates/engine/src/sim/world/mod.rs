@@ -4,6 +4,7 @@
 mod actions;
 mod connections;
 mod crash_and_pause;
+mod database_requests;
 mod lost_write_check;
 mod simulation_impl;
 mod step;
@@ -126,6 +127,7 @@ pub struct World<P: Protocol> {
     checks_enabled: bool,
     effects: Vec<EffectOf<P>>,
     instant_writes: VecDeque<WriteId>,
+    open_commits: Vec<database_requests::OpenCommit>,
     new_reader: Option<fn() -> Box<dyn Reader>>,
 }
 
@@ -146,6 +148,7 @@ impl<P: Protocol> World<P> {
             checks_enabled: true,
             effects: Vec::new(),
             instant_writes: VecDeque::new(),
+            open_commits: Vec::new(),
             new_reader: None,
             config,
         };
@@ -190,8 +193,10 @@ impl<P: Protocol> World<P> {
         self.pending_io.resize_with(topology.process_count(), PendingIo::new);
         self.payloads.fill_with(|| None);
         self.checker = P::Checker::default();
+        self.open_commits.clear();
         self.kernel.workload = self.config.workload;
         self.kernel.store = Store::new(self.config.store, self.config.workload.job);
+        self.kernel.store.schedule.interval = self.config.workload.interval;
         self.initialize_system();
         self.kernel.has_fencing_tokens = self.config.settings.has_fencing_tokens();
         let compares_tokens = self.kernel.has_fencing_tokens || self.config.store.grants_tokens;
@@ -362,6 +367,7 @@ impl<P: Protocol> World<P> {
                     && self.kernel.statuses[slot] == Status::Paused
             }
             QueueItem::App { ticket } => self.kernel.app.as_ref().is_some_and(|app| app.find_task(ticket).is_some()),
+            QueueItem::DatabaseCommit { id } => P::Checker::SIMULATES_DATABASES && self.is_commit_due(id, at),
             QueueItem::Retransmit { from, to } => self.kernel.network.next_retransmission(from, to) == Some(at),
             QueueItem::StoreApply => self.kernel.store.pending_count() > 0,
             QueueItem::Workload { slot, generation } => self.kernel.is_worker_item_live(usize::from(slot), generation),
@@ -381,7 +387,7 @@ impl<P: Protocol> World<P> {
     fn update_facts(&mut self) {
         if self.kernel.history.is_enabled() {
             let is_eventful = self.kernel.facts.needs_update(&self.kernel, self.message_kinds());
-            if is_eventful || self.kernel.facts.is_reader_attentive || self.kernel.tracks_transitions {
+            if is_eventful || self.kernel.facts.is_attentive() || self.kernel.tracks_transitions {
                 self.record_facts(is_eventful);
             }
         }
@@ -395,12 +401,18 @@ impl<P: Protocol> World<P> {
             facts.update(self);
             self.kernel.facts = facts;
         }
+        let is_watched = is_eventful || self.kernel.facts.is_attentive();
+        if is_watched && self.replicates_writes() {
+            let mut outages = std::mem::take(&mut self.kernel.facts.write_outages);
+            outages.update(self);
+            self.kernel.facts.write_outages = outages;
+        }
         if self.kernel.tracks_transitions {
             let mut transitions = self.kernel.facts.transitions.take().unwrap_or_default();
             transitions.update(self);
             self.kernel.facts.transitions = Some(transitions);
         }
-        if let Some(new_reader) = self.new_reader.filter(|_| is_eventful || self.kernel.facts.is_reader_attentive) {
+        if let Some(new_reader) = self.new_reader.filter(|_| is_watched) {
             let mut reader = self.kernel.facts.reader.take().unwrap_or_else(new_reader);
             self.kernel.facts.is_reader_attentive = reader.read(self);
             self.kernel.facts.reader = Some(reader);
@@ -409,6 +421,9 @@ impl<P: Protocol> World<P> {
 
     #[inline]
     fn finish_step(&mut self) -> Changes {
+        if P::Checker::SIMULATES_DATABASES && !self.open_commits.is_empty() {
+            self.advance_open_commits();
+        }
         if let Some(system) = self.kernel.system {
             (system.after_step)(self);
         }

@@ -11,7 +11,7 @@ use crate::sim::simulation::HasKernel;
 use crate::sim::{
     Changes, DISABLED_RULES_KEY, DisableableRule, Fault, Field, Initiator, Inspection, InvariantChecker,
     InvariantStatus, Kernel, Members, Micros, NodeSet, ProcessId, Replication, Settings, Simulation, TimerProgress,
-    Value,
+    Value, WritePath,
 };
 
 impl<P: Protocol> HasKernel for World<P> {
@@ -116,6 +116,18 @@ impl<P: Protocol> Simulation for World<P> {
 
     fn replication(&self) -> Option<Replication<'_>> {
         self.checker.replication(&self.checker_view())
+    }
+
+    fn replicates_writes(&self) -> bool {
+        self.settings[0].app_routing().is_some()
+    }
+
+    fn has_writable_databases(&self) -> bool {
+        P::Checker::SIMULATES_DATABASES && self.settings[0].has_writable_databases()
+    }
+
+    fn write_path(&self, node: ProcessId) -> Option<WritePath> {
+        P::write_path(&self.checker_view(), &self.checker, node)
     }
 
     fn has_database_write(&self, node: ProcessId, index: u64) -> bool {

@@ -38,6 +38,11 @@ impl<P: Protocol> World<P> {
                     (system.run_task)(self, ticket);
                 }
             }
+            QueueItem::DatabaseCommit { id } => {
+                if P::Checker::SIMULATES_DATABASES {
+                    self.finish_commit(id);
+                }
+            }
             QueueItem::LinkChanged { slot, peer, up } => self.handle_link_change(slot.into(), peer.into(), up),
         }
     }

@@ -1,6 +1,6 @@
 //! Checks what an account says about timeouts, attempts and winners against the run's events, which accounts never read.
 
-use super::trials::{Verdict, assert_holds};
+use crate::trials::{Verdict, assert_holds};
 use conclave_engine::accounts::failover::{Choice, Defeat, Failover, Head, Means, PhaseKind, Problem, Silence};
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{Event, EventKind, MessageRef, Micros, ProcessId, Role, Simulation};

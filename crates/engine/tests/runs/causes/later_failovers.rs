@@ -1,8 +1,8 @@
 //! Tests the faults named for a run's second to fourth failover by replay. Such a failover depends on the earlier ones,
 //! so a replay keeps the run until they are over, and only then undoes the faults that aren't named.
 
-use super::random_faults::Script;
-use super::trials::{Trial, Verdict, assert_holds};
+use crate::random_faults::Script;
+use crate::trials::{Trial, Verdict, assert_holds};
 use conclave_engine::accounts::failover::Failover;
 use conclave_engine::sim::{DiskConfig, Fault, LinkConfig, Micros, ProcessId, Simulation};
 use conclave_test_support::sweep;

@@ -3,6 +3,4 @@
 mod events;
 mod examples;
 mod later_failovers;
-mod random_faults;
 mod replay;
-mod trials;

@@ -1,7 +1,7 @@
 //! Tests the named faults by replay. A replay is judged by its tenures and outages, which share no code with accounts.
 
-use super::random_faults::{Script, random_script};
-use super::trials::{Trial, Verdict, assert_holds, scenario_of};
+use crate::random_faults::{Script, random_script};
+use crate::trials::{Trial, Verdict, assert_holds, scenario_of};
 use conclave_engine::sim::faults::descriptions::ACTIONS;
 use conclave_engine::sim::{Micros, ProcessId, Simulation};
 use conclave_test_support::sweep;

@@ -21,17 +21,20 @@ pub(super) fn database_rows(sim: &dyn Simulation) -> Vec<Row> {
 /// Whether the database lost acknowledged writes. `None` unless the nodes are a database.
 pub(super) fn data_loss_row(sim: &dyn Simulation) -> Option<Row> {
     let state = sim.replication()?;
+    let has_clients = sim.facts().app().is_some() || !sim.facts().writes().requests.is_empty();
     let losses = if state.replicas.iter().all(|replica| replica.exclusion == Some(Exclusion::NoData)) {
         "all were lost, because every disk was wiped"
     } else if state.promotions.iter().any(|promotion| promotion.winner.is_diverged() && promotion.loses_writes()) {
         "some were lost when a node with a diverged timeline was promoted"
     } else if state.promotions.iter().any(|promotion| promotion.lost_bytes > 0) {
         "some were lost in a failover"
+    } else if has_clients {
+        // Their own rows say what was lost.
+        return None;
     } else if state.promotions.iter().any(Promotion::loses_writes) {
         "any that a replaced primary didn't replicate are lost"
     } else {
         "none lost"
     };
-    let label = if sim.facts().app().is_some() { "Other clients' writes" } else { "Acknowledged writes" };
-    Some((label, losses.into()))
+    Some((if has_clients { "Other clients' writes" } else { "Acknowledged writes" }, losses.into()))
 }

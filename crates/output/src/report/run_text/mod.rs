@@ -1,9 +1,10 @@
-//! The output of `run --text`: a run's failovers and outcome, a short timeline, and the messages that its elections took.
+//! The output of `run --text`: whether writes could commit, the failovers and stalls, the outcome, a short timeline, and the messages that its elections took.
 
+mod accounts;
+mod availability;
 mod database_rows;
 mod election_lines;
 mod election_rows;
-mod failovers;
 mod lines;
 mod outcome;
 mod protocol_lines;
@@ -12,6 +13,7 @@ mod single_decree;
 mod storyboard;
 mod system_rows;
 mod timeline;
+mod write_lines;
 mod write_rows;
 
 pub use storyboard::describe_captions;
@@ -98,8 +100,8 @@ pub fn describe_run(recording: &Recording, until: Moment) -> Result<(String, Box
     if !sim.elects_leader() {
         messages.extend(describe_messages(&words, sim).map(|text| ("Sent".into(), text)));
     }
-    let mut sections = vec![heading];
-    sections.extend(failovers::describe_failovers(&words, sim));
+    let mut sections = vec![heading, format_rows(sim, &availability::writability_rows(sim))];
+    sections.extend(accounts::describe_accounts(&words, sim));
     sections.extend([outcome, timeline.finish(), format_rows(sim, &messages)]);
     sections.retain(|section| !section.is_empty());
     Ok((sections.join("\n"), simulation))

@@ -1,34 +1,29 @@
 //! The rows of `run --text` about the outcome: who leads, the outages, what was lost, and the safety verdicts.
 
+use super::Row;
+use super::availability::leadership_rows;
 use super::database_rows::database_rows;
 use super::recap::Recap;
 use super::single_decree::decree_rows;
 use super::system_rows::system_rows;
 use super::write_rows::write_rows;
-use super::{Row, describe_period};
 use conclave_engine::lab::{commit_round_trip, survives_region_failures};
-use conclave_engine::sim::facts::{Period, Periods};
-use conclave_engine::sim::{
-    FencingMode, Micros, NodeSet, ProcessId, Simulation, Status, Verdict, check_linearizability,
-};
+use conclave_engine::sim::{FencingMode, Job, ProcessId, Simulation, Status, Verdict, check_linearizability};
 use conclave_text::headline::{
     describe_cuts, describe_region_failures, describe_violation, headline, leader_title, status_title,
 };
 use conclave_text::messages::store_writes::summarize_corruption;
 use conclave_text::region_loss::{describe_service_placement, explain_region_loss};
 use conclave_text::{
-    Words, describe_stale_read, format_instant, format_list, format_node_set, format_number, format_range, printed_span,
+    Words, describe_stale_read, format_instant, format_list, format_node_set, format_number, format_range,
 };
-
-/// Of more periods than this, only the longest and the current one are listed.
-const MAX_PERIODS: usize = 4;
 
 pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     let mut rows = Vec::new();
     if simulation.elects_leader() {
         rows.extend(leadership(words, simulation));
         rows.extend(stopped_processes(simulation));
-        rows.extend(availability(simulation));
+        rows.extend(leadership_rows(simulation));
         rows.extend(system_rows(simulation));
         rows.extend(write_rows(words, simulation));
         rows.extend(background(simulation, recap));
@@ -83,54 +78,6 @@ fn background(simulation: &dyn Simulation, recap: &Recap) -> Vec<Row> {
     rows
 }
 
-fn availability(simulation: &dyn Simulation) -> Vec<Row> {
-    let facts = simulation.facts();
-    let now = simulation.now();
-    let problem = if simulation.has_node_quorums() { "No leader had a quorum" } else { "No node acted as leader" };
-    let outages = describe_periods(facts.outage_periods(), now, &|_| String::new());
-    let mut rows =
-        vec![("Unavailable", outages.map_or("never without a leader".into(), |text| format!("{problem} for {text}.")))];
-    let blocked =
-        simulation.replication().and_then(|state| describe_periods(state.blocked_commits, now, &|_| String::new()));
-    rows.extend(
-        blocked.map(|text| ("Commits blocked", format!("The primary waited for its synchronous standby for {text}."))),
-    );
-    let name_leaders = |period: Period| {
-        let tenures = simulation.facts().tenures().iter().filter(|tenure| {
-            period.until.is_none_or(|until| tenure.from < until) && tenure.until.is_none_or(|until| until > period.from)
-        });
-        let leaders: NodeSet = tenures.map(|tenure| tenure.process).collect();
-        format!(" ({}{})", if leaders.len() > 2 { "at least two of " } else { "" }, format_node_set(leaders))
-    };
-    rows.extend(describe_periods(facts.overlaps(), now, &name_leaders).map(|text| ("With several leaders", text)));
-    let store = facts.store_outages();
-    if store.lasting().any(|period| period.until.is_none_or(|until| printed_span(period.from, until) > 0)) {
-        rows.extend(describe_periods(store, now, &|_| String::new()).map(|text| ("Store down", text)));
-    }
-    rows
-}
-
-/// The total length of `periods`, and when they were. `None` if there is none.
-fn describe_periods(periods: &Periods, now: Micros, remark: &dyn Fn(Period) -> String) -> Option<String> {
-    let length = |period: Period| printed_span(period.from, period.until.unwrap_or(now));
-    let total = format_instant(periods.lasting().map(length).sum()) + " ms";
-    let describe = |period: Period| {
-        format!("{} ms from {}{}", format_instant(length(period)), describe_period(period), remark(period))
-    };
-    let longest = periods.lasting().max_by_key(|period| period.length(now))?;
-    Some(match periods.lasting().count() {
-        1 => describe(longest),
-        ..=MAX_PERIODS => {
-            format!("{total} in total: {}", periods.lasting().map(describe).collect::<Vec<_>>().join("; "))
-        }
-        count => {
-            let current = periods.lasting().last().filter(|&last| last.until.is_none() && last != longest);
-            let current = current.map(|period| format!("; the last, {}", describe(period))).unwrap_or_default();
-            format!("{total} in {} periods: the longest, {}{current}", format_number(count as u64), describe(longest))
-        }
-    })
-}
-
 fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
     let mut rows = Vec::new();
     let mut add = |label, value: String| rows.push((label, value));
@@ -141,6 +88,9 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
         let damage = summarize_corruption(simulation.workload().job, &stats);
         if stats.conflicts() > 0 {
             add("Store damage", damage);
+        }
+        if simulation.workload().job == Job::Scheduler {
+            add("Missed runs", format_number(simulation.facts().missed_runs()));
         }
         if stats.unfinished_runs > 0 {
             add(

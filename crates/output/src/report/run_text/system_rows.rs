@@ -5,7 +5,9 @@ use conclave_engine::sim::facts::{AppFacts, ChargeFate, RequestFate};
 use conclave_engine::sim::{Job, MAX_SYSTEM_ITEMS, Safeguard, Simulation};
 use conclave_text::system::{count_charges, count_requests, describe_app_outage};
 use conclave_text::{format_number, format_rounded};
+use std::cmp::Reverse;
 
+/// Only this many of the app's outages are listed: the current one and the longest.
 const MAX_OUTAGES: usize = 5;
 
 /// Empty if the run has none of those.
@@ -31,14 +33,18 @@ fn app_rows(sim: &dyn Simulation, app: AppFacts) -> Vec<Row> {
     if deduplicated > 0 && app.config().has_request_ids {
         rows.push(("Deduplicated by ID", format_number(deduplicated as u64)));
     }
-    let outages = app.outages();
-    for &outage in outages.iter().take(MAX_OUTAGES) {
+    let mut outages = app.outages();
+    outages.sort_by_key(|it| Reverse((it.period.until.is_none(), it.period.length(sim.now()))));
+    let shorter = outages.split_off(outages.len().min(MAX_OUTAGES));
+    outages.sort_by_key(|it| it.period.from);
+    for outage in outages {
         let length = format_rounded(outage.period.length(sim.now()));
         let [phases, _] = describe_app_outage(app.routing(), outage);
         rows.push(("App's outage", format!("{length} from {}: {phases}", describe_period(outage.period))));
     }
-    if outages.len() > MAX_OUTAGES {
-        rows.push(("App's outage", format!("and {} more", format_number((outages.len() - MAX_OUTAGES) as u64))));
+    if let Some(longest) = shorter.first() {
+        let (count, length) = (format_number(shorter.len() as u64), format_rounded(longest.period.length(sim.now())));
+        rows.push(("App's outage", format!("and {count} more, of at most {length}")));
     }
     rows
 }
@@ -56,6 +62,8 @@ fn charge_rows(sim: &dyn Simulation) -> Vec<Row> {
         (label, summarize(charges.len(), fates.collect())),
         ("Longest wait", format_rounded(facts.longest_charge_delay())),
     ];
+    let late = facts.late_invoices().len() as u64;
+    rows.extend((late > 0).then(|| ("Late invoices", format_number(late))));
     for (label, safeguard) in [("Rejected claims", Safeguard::UniqueKey), ("Deduplicated", Safeguard::IdempotencyKey)] {
         let count = facts.repeats().iter().filter(|repeat| repeat.stopped_by == Some(safeguard)).count();
         if count > 0 {

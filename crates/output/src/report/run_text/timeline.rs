@@ -1,16 +1,19 @@
-//! Lists the actions, elections, client responses and harmful store writes of a run.
+//! Lists the actions, elections, write outages, client responses and harmful store writes of a run.
 
 use super::election_lines::ElectionLines;
 use super::lines::Lines;
 use super::protocol_lines::ProtocolLines;
 use super::recap::Recap;
 use super::single_decree::Acceptances;
+use super::write_lines::WriteLines;
 use crate::report::replay_events;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::cluster::term_and_role::Role;
-use conclave_engine::sim::{Event, EventId, EventKind, Job, LedgerEntry, Micros, ProcessId, Simulation, WriteOutcome};
+use conclave_engine::sim::{
+    Event, EventId, EventKind, Job, LedgerEntry, Micros, Note, ProcessId, Simulation, WriteOutcome,
+};
 use conclave_text::messages::captions::quote;
 use conclave_text::messages::store_writes::{describe_corruption, describe_outcome};
 use conclave_text::{
@@ -30,6 +33,7 @@ pub(super) struct Timeline {
     acceptances: Option<Acceptances>,
     /// The latest action, which is held back until the next event shows what came of it.
     action: Option<PendingAction>,
+    writes: WriteLines,
     ledger_entries_seen: u64,
     /// The writer in the last line about a store write, and whether that write was rejected. Repeats are skipped.
     last_store_line: Option<(ProcessId, bool)>,
@@ -70,6 +74,7 @@ impl Timeline {
             timeline.record(&words, simulation, event);
             timeline.record_acceptances(simulation, event);
             timeline.record_elections(&words, simulation, event);
+            timeline.writes.record(simulation, event.at);
             true
         })?;
         if let Some(action) = timeline.action.take() {
@@ -97,13 +102,14 @@ impl Timeline {
                 _ => self.push_action(&action, is_result),
             }
         }
+        self.writes.push_before(event.at, &mut self.lines);
         self.push_captions_before(event.at);
         let store = simulation.store();
         if std::mem::replace(&mut self.ledger_entries_seen, store.entry_count) < store.entry_count {
             store.ledger.back().inspect(|entry| self.record_write(store.job, entry));
         }
         if let Some(text) = self.protocol.describe_note(words, simulation, event) {
-            self.lines.push(event.at, &text);
+            self.push_event(event, &text);
         }
         if matches!(
             event.kind,
@@ -144,8 +150,20 @@ impl Timeline {
             EventKind::RoleChanged(state) if state.role == Role::Leader => {
                 self.record_leader(simulation, event, line.text)
             }
-            _ => self.lines.push(event.at, &line.text),
+            _ => self.push_event(event, &line.text),
         }
+    }
+
+    fn push_event(&mut self, event: &Event, text: &str) {
+        let kind = match event.kind {
+            EventKind::WriteLost { .. } => "lost",
+            EventKind::WriteRecovered { .. } => "recovered",
+            EventKind::Note(Note::Charged { .. }) => "charged",
+            EventKind::Note(Note::ChargeDeduplicated { .. }) => "deduplicated",
+            EventKind::Note(Note::ClaimRejected { .. }) => "rejected",
+            _ => return self.lines.push(event.at, text),
+        };
+        self.lines.push_folded(event.at, text, (kind, event.process));
     }
 
     fn push_action(&mut self, action: &PendingAction, has_result: bool) {
@@ -213,6 +231,7 @@ impl Timeline {
     }
 
     pub fn finish(mut self) -> String {
+        self.writes.push_before(Micros::MAX, &mut self.lines);
         self.push_captions_before(Micros::MAX);
         self.lines.finish()
     }

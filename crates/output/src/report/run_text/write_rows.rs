@@ -10,10 +10,8 @@ const MAX_VALUES: usize = 3;
 
 /// Empty if no client wrote and every entry is committed.
 pub(super) fn write_rows(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
-    let Writes { log_kind: Some(kind), mut uncommitted, .. } = simulation.facts().writes() else {
-        return Vec::new();
-    };
     let mut rows = outcome_rows(simulation);
+    let Writes { log_kind: Some(kind), mut uncommitted, .. } = simulation.facts().writes() else { return rows };
     uncommitted.sort_by_key(|entry| (entry.term, entry.index));
     let mut stretches = uncommitted.chunk_by(|a, b| (a.index + 1, a.term, a.holders) == (b.index, b.term, b.holders));
     rows.extend(
@@ -24,16 +22,19 @@ pub(super) fn write_rows(words: &Words, simulation: &dyn Simulation) -> Vec<Row>
     rows
 }
 
-/// What became of the clients' writes.
+/// What became of the clients' writes. The app's have their own rows.
 pub(super) fn outcome_rows(simulation: &dyn Simulation) -> Vec<Row> {
-    let Writes { log_kind: Some(_), requests, .. } = simulation.facts().writes() else { return Vec::new() };
+    let Writes { log_kind, requests, .. } = simulation.facts().writes();
+    if log_kind.is_none() && !simulation.has_writable_databases() {
+        return Vec::new();
+    }
     let with_outcome = |matches: fn(RequestOutcome) -> bool| -> Vec<Write> {
         requests.iter().copied().filter(|write| matches(write.outcome)).collect()
     };
     let acknowledged = with_outcome(|outcome| matches!(outcome, RequestOutcome::Written { .. }));
     let unknown = with_outcome(|outcome| outcome == RequestOutcome::Unknown);
     let unanswered = with_outcome(|outcome| matches!(outcome, RequestOutcome::Pending | RequestOutcome::Unanswered));
-    let undelivered = simulation.clients().write_counts().unanswered - unanswered.len() as u64;
+    let undelivered = simulation.clients().unroutable_writes;
     let mut unanswered = describe_fates(&unanswered);
     unanswered.extend((undelivered > 0).then(|| format!("{} that reached no node", format_number(undelivered))));
     let mut rows = vec![

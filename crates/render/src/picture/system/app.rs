@@ -159,7 +159,7 @@ fn results(sim: &dyn Simulation, app: AppFacts, requests: &[AppRequest]) -> Resu
         Some((symbol(first), count_requests(fate, matching.count() + 1)))
     };
     let outages = app.outages();
-    let outage = outages.last().copied();
+    let outage = app.latest_outage();
     let kind = match outages[..] {
         [.., last] if last.period.until.is_none() => "open",
         [_] => "only",

@@ -75,6 +75,7 @@ fn worker_notes(sim: &dyn Simulation, node: Node) -> Vec<Note> {
         WorkerStage::Billing { number } => (call, number),
         WorkerStage::Idle if node.work().has_open_write() => ("late", 0),
         WorkerStage::Idle | WorkerStage::Fenced => (if is_payment { "lock" } else { "standby" }, 0),
+        _ if is_payment && sim.facts().leader_on_record() != Some(node.id()) => ("stale", 0),
         _ => (wait, 0),
     };
     let mut notes = vec![vec![t!("system-note-step", step, number = display_number(job, number))]];

@@ -45,7 +45,7 @@ fn a_crashed_node_stays_down_and_casts_no_vote() {
 #[test]
 fn outcome_e_of_figure_8_starts_at_the_end_of_panel_c() {
     let mut run = paused_at(FIGURE_8, 849 * MILLISECOND);
-    assert_eq!(run.headline().title, "S1 is the leader in term 4");
+    assert_eq!(run.headline().title, "Leader S1 can't commit");
     run.start_run(setup("raft?scenario=raft-figure-8-e"));
     assert_eq!(run.now(), 849 * MILLISECOND);
 }

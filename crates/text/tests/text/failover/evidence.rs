@@ -240,7 +240,7 @@ fn a_ring_does_not_wait_for_a_node_that_has_passed_the_election_on() {
 fn a_later_expiry_counts_from_the_start_of_its_silence() {
     let mut player = play("kafka", "at: 3s, drop: {from: leader, to: S1, every: true}", 3);
     step_until(&mut player, |sim| sim.accounts().failovers().get(2).is_some_and(|it| it.ended.is_some()));
-    assert!(latest(&player).describe_phases().starts_with("Waiting for expiry: 1,"), "{:?}", latest(&player));
+    assert_tells(&player, &["The controller noticed 1,480 ms after N2's takeover"]);
 }
 
 #[test]

@@ -94,8 +94,12 @@ pub fn assert_well_formed(player: &Player) {
     let whole: Micros = sim.accounts().phases(failover).iter().map(|phase| phase.until - phase.from).sum();
     assert_eq!(whole, failover.period().length(sim.now()), "{}", context());
     let outage = sim.accounts().cost(failover).outage;
-    if outage > 0 || sim.has_node_quorums() {
-        assert_eq!(length(|kind| kind != PhaseKind::StillLeading), outage, "{phases:?}, {}", context());
+    let without_work = length(|kind| kind != PhaseKind::StillLeading);
+    if sim.has_service() && sim.replicates_writes() {
+        // The phases also count a leader that can't commit.
+        assert!(without_work >= outage, "{phases:?}, {}", context());
+    } else if outage > 0 || sim.has_node_quorums() {
+        assert_eq!(without_work, outage, "{phases:?}, {}", context());
     }
     let accounted: Micros =
         sim.accounts().failovers().iter().map(|failover| sim.accounts().cost(failover).outage).sum();

@@ -97,11 +97,8 @@ fn a_kafka_leader_without_its_controller_cannot_commit_once_a_replica_is_gone() 
     for fault in ["crash: 2", "pause: 4", "cut: {from: 1, to: 5}"] {
         let player = play("kafka", &format!("at: 5s, cut: {{from: 1, to: S1}}; at: 5300ms, {fault}"), 12);
         let failover = player.sim().accounts().latest_failover().unwrap();
-        assert_eq!(
-            player.sim().accounts().cost(failover).without_replicas,
-            failover.ended.unwrap().at - 5_300_000,
-            "{fault}"
-        );
+        let outages = player.sim().accounts().cost(failover).writes.unwrap().outages;
+        assert_eq!(outages.iter().map(|it| it.from).collect::<Vec<_>>(), [5_300_000], "{fault}");
         assert_tells(&player, &["No write could commit for"]);
     }
 }

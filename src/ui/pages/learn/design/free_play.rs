@@ -3,6 +3,7 @@
 use super::walk::Walk;
 use crate::ui::browser::media::has_touch_screen;
 use crate::ui::features::failover::FailoverRows;
+use crate::ui::features::headline::WritesLine;
 use conclave_learn::design_faults::{Outcome, WorkStep};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -62,6 +63,7 @@ fn Election(walk: Walk) -> impl IntoView {
     let details = move || headline.with(|headline| headline.account.is_none().then(|| headline.details.clone()));
     view! {
         <h2 class="design-question">{move || headline.with(|headline| headline.story_title().to_owned())}</h2>
+        <WritesLine headline/>
         <FailoverRows session/>
         <p>{details}</p>
     }

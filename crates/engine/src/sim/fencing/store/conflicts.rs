@@ -55,10 +55,8 @@ impl Store {
             return None;
         }
         let duplicated = self.recent_work.iter().find(|item| item.number == number && item.writer != from).copied();
-        if number > self.latest + 1 {
-            self.stats.missed_runs += number - self.latest - 1;
-        }
         if number > self.latest {
+            self.schedule.record_start(now);
             let abandoned = self.recent_work.iter().any(|item| item.number == self.latest && !item.done)
                 && !self.recent_work.iter().any(|item| item.number == self.latest && item.done);
             if abandoned {

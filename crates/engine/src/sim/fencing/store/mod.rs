@@ -3,11 +3,13 @@
 
 pub(crate) mod config;
 mod conflicts;
+pub(crate) mod schedule;
 
 use crate::sim::cluster::term_and_role::FencingToken;
 use crate::sim::{EventId, MILLISECOND, Micros, ProcessId};
 use config::{FencingMode, Job, StoreConfig};
 use conflicts::WorkItem;
+use schedule::Schedule;
 use std::collections::VecDeque;
 
 /// A message between a leader and the store. A retry reuses its `request` number.
@@ -84,8 +86,6 @@ pub struct WriteStats {
     pub lost_updates: u64,
     /// Scheduler jobs started by two leaders.
     pub duplicate_runs: u64,
-    /// Scheduler jobs that were skipped.
-    pub missed_runs: u64,
     /// Scheduler jobs that were still unfinished when a later job started.
     pub unfinished_runs: u64,
     /// Log offsets at which two leaders wrote different records.
@@ -117,6 +117,7 @@ pub struct Store {
     /// Total number of writes recorded in `ledger`, including those since evicted.
     pub entry_count: u64,
     pub stats: WriteStats,
+    pub(in crate::sim) schedule: Schedule,
     /// The latest accepted write that had a stale token or clashed with another leader's work, preferring one with a
     /// known `conflict`.
     pub last_corruption: Option<LedgerEntry>,

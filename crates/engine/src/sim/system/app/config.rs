@@ -3,6 +3,9 @@
 use crate::settings_table;
 use crate::sim::{HOUR, MILLISECOND, Micros, SECOND, Settings};
 
+/// A scenario is refused if its timeouts could make the app send more attempts than this.
+pub const MAX_ATTEMPTS_PER_SECOND: u64 = 5_000;
+
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct AppConfig {
     /// The time between two new requests, whether or not the earlier ones have finished.
@@ -24,6 +27,12 @@ pub struct AppConfig {
 impl AppConfig {
     /// The settings from this position in `FIELDS` on belong to the proxy.
     pub const FIRST_PROXY_FIELD: usize = 5;
+
+    /// How many attempts the requests of one second make within a second each, if all of them time out.
+    pub(crate) fn worst_attempt_rate(&self) -> u64 {
+        let attempts = SECOND.div_ceil(self.timeout + self.backoff).min(u64::from(self.retries) + 1);
+        attempts * SECOND / self.interval
+    }
 }
 
 impl Default for AppConfig {

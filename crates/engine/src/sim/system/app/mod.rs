@@ -20,6 +20,8 @@ pub(crate) struct App {
     /// By number, from 1.
     pub requests: Vec<RequestState>,
     pub outages: Outages,
+    /// The client request that each attempt became at its node, in order, and the number of the app's request.
+    submitted: Vec<(RequestId, usize)>,
     has_started: bool,
     /// The scheduled tasks, by ticket.
     tasks: Vec<(u32, Task)>,
@@ -38,7 +40,7 @@ pub(crate) struct RequestState {
     /// Whether an attempt ended without a definite answer.
     pub is_in_doubt: bool,
     pub finished_at: Option<Micros>,
-    /// The attempt that the cluster confirmed.
+    /// The attempt whose confirmation has arrived or is on its way.
     pub confirmed: Option<RequestId>,
 }
 
@@ -65,10 +67,7 @@ enum Task {
 
 #[derive(Clone, Copy, Debug)]
 enum Answer {
-    Confirmed {
-        id: RequestId,
-        at: Micros,
-    },
+    Confirmed(RequestId),
     /// The write had no effect.
     Refused {
         hint: Option<ProcessId>,
@@ -136,12 +135,18 @@ impl App {
             router: Router::new(routing, nodes),
             requests: Vec::new(),
             outages: Outages::default(),
+            submitted: Vec::new(),
             has_started: false,
             tasks: Vec::new(),
             tickets: 0,
             parked: Vec::new(),
             waiting: Vec::new(),
         }
+    }
+
+    /// The number of the request of which the client request `id` is an attempt.
+    pub(in crate::sim) fn request_number(&self, id: RequestId) -> Option<usize> {
+        Some(self.submitted[self.submitted.binary_search_by_key(&id, |&(id, _)| id).ok()?].1)
     }
 
     /// The position in `tasks` of a task that is still scheduled.
@@ -173,7 +178,6 @@ impl App {
         let kernel = host.kernel_mut();
         self.has_started = true;
         self.router.route_to(kernel, leader);
-        self.outages.start(kernel.now);
         if self.router.routing == Routing::Proxy {
             self.repeat(kernel, self.config.check_interval, Task::CheckHealth);
         }
@@ -201,6 +205,7 @@ impl App {
 
     fn send(&mut self, kernel: &mut Kernel, request: u64) {
         self.state_mut(request).attempts += 1;
+        self.outages.record_attempt(kernel.now);
         let Some(node) = self.router.pick().filter(|_| kernel.is_up(ProcessId::Store)) else {
             begin_step(kernel, Note::AppUnrouted { request });
             self.outages.record_failure(None, kernel.now);
@@ -219,15 +224,13 @@ impl App {
         let Attempt { request, node, .. } = attempt;
         let kernel = host.kernel_mut();
         self.cancel(attempt.timeout);
-        let Answer::Confirmed { id, at } = answer else {
+        let Answer::Confirmed(_) = answer else {
             begin_step(kernel, Note::AppFailed { request, node, is_definite: !matches!(answer, Answer::Unknown) });
             return self.fail(kernel, attempt, answer);
         };
         begin_step(kernel, Note::AppConfirmed { request, node });
-        let state = self.state_mut(request);
-        state.confirmed = Some(id);
-        state.finished_at = Some(kernel.now);
-        self.outages.record_confirmation(host.sim(), &self.router, &attempt, at);
+        self.state_mut(request).finished_at = Some(kernel.now);
+        self.outages.record_confirmation(host.sim(), &self.router, &attempt);
     }
 
     fn fail(&mut self, kernel: &mut Kernel, attempt: Attempt, answer: Answer) {

@@ -1,98 +1,147 @@
 //! The app's outages, and where their time went.
 
 use super::Attempt;
-use super::router::Router;
+use super::router::{Router, reaches};
 use crate::sim::facts::Period;
-use crate::sim::{Micros, ProcessId, Simulation};
+use crate::sim::{MILLISECOND, Micros, ProcessId, Simulation};
+use std::collections::VecDeque;
 
-/// A time without confirmations. It begins with an attempt that fails or with the cluster's own outage, whichever is
-/// first, and ends with the next confirmation. The four durations add up to its length.
+/// An attempt is overdue after this many times the usual response time, but no sooner than `MIN_PATIENCE`.
+const PATIENCE_FACTOR: Micros = 10;
+const MIN_PATIENCE: Micros = 500 * MILLISECOND;
+/// The usual response time is the median of this many of the latest confirmations.
+const RESPONSE_SAMPLES: usize = 20;
+
+/// The gap between two confirmations, if an attempt that the app sent in it failed or became overdue before it ended.
+/// The four durations add up to its length.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct AppOutage {
     pub period: Period,
-    /// A node acted as leader, but it couldn't commit or the app couldn't reach it.
+    /// A node acted as leader, but it couldn't commit, was slow, or was out of the app's reach.
     pub stalled: Micros,
     /// The cluster's own [outage](crate::sim::facts::Facts::outages).
     pub leaderless: Micros,
     /// The cluster worked again, but the app or its proxy didn't know the leader yet.
     pub discovery: Micros,
-    /// The wait for the next attempt, and that attempt's round trip.
+    /// The cluster worked, and the app waited to send its next attempt or for that attempt's response.
     pub retry: Micros,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outages {
     pub finished: Vec<AppOutage>,
-    /// When the latest confirmed write was committed.
-    last_commit: Micros,
-    /// Among the attempts sent since then, the first that failed.
-    first_failure: Option<Micros>,
-    /// The latest such attempt that went to a node.
+    response_times: VecDeque<Micros>,
+    /// `None` until the first request.
+    gap: Option<Gap>,
+}
+
+/// The time since the latest confirmation, and the attempts that were sent in it.
+#[derive(Clone, Copy, Debug, Default)]
+struct Gap {
+    from: Micros,
+    first_sent: Option<Micros>,
+    has_failure: bool,
+    /// When the latest attempt that a node failed was sent, and to which node.
     last_failure: Option<(ProcessId, Micros)>,
 }
 
 impl Outages {
-    pub(super) fn start(&mut self, now: Micros) {
-        self.last_commit = now;
+    pub(super) fn record_attempt(&mut self, now: Micros) {
+        self.gap.get_or_insert(Gap { from: now, ..Gap::default() }).first_sent.get_or_insert(now);
     }
 
+    /// `node` is `None` if the app had no node to send the attempt to.
     pub(super) fn record_failure(&mut self, node: Option<ProcessId>, sent_at: Micros) {
-        if sent_at >= self.last_commit {
-            self.first_failure = Some(self.first_failure.map_or(sent_at, |first| first.min(sent_at)));
-            self.last_failure = node.map(|node| (node, sent_at)).or(self.last_failure);
+        if let Some(gap) = self.gap.as_mut().filter(|gap| gap.first_sent.is_some_and(|first| first <= sent_at)) {
+            gap.has_failure = true;
+            gap.last_failure = node.map(|node| (node, sent_at)).or(gap.last_failure);
         }
     }
 
-    pub(super) fn record_confirmation(&mut self, sim: &dyn Simulation, router: &Router, attempt: &Attempt, at: Micros) {
-        // A response that was already on its way when the outage began doesn't end it.
-        let Some(from) = self.began(sim).filter(|&from| from < at) else {
-            self.last_commit = self.last_commit.max(at);
-            return;
-        };
+    pub(super) fn record_confirmation(&mut self, sim: &dyn Simulation, router: &Router, attempt: &Attempt) {
         let now = sim.now();
-        let recovered = recovered_at(sim, from);
-        let found = router.target_since(attempt.node).clamp(recovered, now);
-        let last_refusal =
-            self.last_failure.filter(|&(node, _)| node == attempt.node).map_or(0, |(_, sent_at)| sent_at);
-        let retry = now - last_refusal.max(found);
-        self.finished.push(divide(sim, Period { from, until: Some(now) }, found - recovered, retry));
-        *self = Outages { finished: std::mem::take(&mut self.finished), last_commit: at, ..Outages::default() };
+        if let Some(gap) = self.interrupted_gap(sim) {
+            let recovered = gap.recovered_at(sim);
+            let found = router.target_since(attempt.node).clamp(recovered, now);
+            let last_failure = gap.last_failure.filter(|&(node, _)| node == attempt.node);
+            let resumed = found.max(last_failure.map_or(0, |(_, sent_at)| sent_at));
+            // An attempt that a working cluster takes far too long to answer is stalled.
+            let asked = resumed.max(attempt.sent_at);
+            let retry = if self.patience().is_some_and(|it| now - asked > it) { asked } else { now } - resumed;
+            self.finished.push(gap.divide(sim, Some(now), found - recovered, retry));
+        }
+        if self.response_times.len() == RESPONSE_SAMPLES {
+            self.response_times.pop_front();
+        }
+        self.response_times.push_back(now - attempt.sent_at);
+        self.gap = Some(Gap { from: now, ..Gap::default() });
     }
 
     pub(crate) fn ongoing(&self, sim: &dyn Simulation, router: &Router) -> Option<AppOutage> {
-        let from = self.began(sim)?;
-        let recovered = recovered_at(sim, from);
-        let leader = sim.leader().filter(|&leader| super::router::reaches(sim.kernel(), leader));
+        let gap = self.interrupted_gap(sim)?;
+        let recovered = gap.recovered_at(sim);
+        let leader = sim.leader().filter(|&leader| reaches(sim.kernel(), leader));
         let found = match leader {
             Some(leader) if router.targets.contains(leader) => router.target_since(leader).max(recovered),
             Some(_) => sim.now(),
             None => recovered,
         };
-        let has_failed_since = leader.is_none() || self.last_failure.is_some_and(|(_, sent_at)| sent_at >= found);
-        let retry = if has_failed_since { 0 } else { sim.now() - found };
-        Some(divide(sim, Period { from, until: None }, found - recovered, retry))
+        let is_stalled = leader.is_none() || gap.last_failure.is_none_or(|(_, sent_at)| sent_at >= found);
+        let retry = if is_stalled { 0 } else { sim.now() - found };
+        Some(gap.divide(sim, None, found - recovered, retry))
     }
 
-    fn began(&self, sim: &dyn Simulation) -> Option<Micros> {
-        let periods = sim.facts().outage_periods().all().iter().skip(1).rev();
-        let recent = periods.take_while(|period| period.from >= self.last_commit);
-        let lasting = recent.filter(|period| period.until != Some(period.from));
-        lasting.map(|period| period.from).chain(self.first_failure).min()
+    /// For how long an attempt may wait before it is overdue. `None` until a confirmation shows what is usual.
+    fn patience(&self) -> Option<Micros> {
+        let mut times = Vec::from_iter(self.response_times.iter().copied());
+        times.sort_unstable();
+        Some(MIN_PATIENCE.max(PATIENCE_FACTOR * times.get(times.len() / 2)?))
+    }
+
+    /// The current gap, if it is an outage.
+    fn interrupted_gap(&self, sim: &dyn Simulation) -> Option<Gap> {
+        let gap = self.gap?;
+        let (from, now) = (gap.first_sent?, sim.now());
+        let is_overdue = || match self.patience() {
+            Some(patience) => now - from > patience,
+            None => {
+                let outages = sim.facts().write_outages_during(from, now).iter();
+                outages.map(|it| it.period.share_of(from, now)).sum::<Micros>() > MIN_PATIENCE
+            }
+        };
+        (gap.has_failure || now - from > MIN_PATIENCE && is_overdue()).then_some(gap)
     }
 }
 
-/// Since when the cluster has had its present leader, or now if it has none.
-fn recovered_at(sim: &dyn Simulation, from: Micros) -> Micros {
-    let facts = sim.facts();
-    let outage_end = facts.outage_periods().all().last().map_or(0, |period| period.until.unwrap_or(sim.now()));
-    let elected = facts.tenures().last().map_or(0, |tenure| tenure.from);
-    let recovered = outage_end.max(elected);
-    // Without an election, only a repair can have helped.
-    if recovered > from { recovered } else { facts.last_fault_at().max(from) }
-}
+impl Gap {
+    /// The times in this gap at which the cluster had no leader or couldn't commit. They may overlap.
+    fn cluster_outages(self, sim: &dyn Simulation) -> impl Iterator<Item = Period> {
+        let facts = sim.facts();
+        let leaderless = facts.outage_periods().all().iter().rev().copied();
+        let blocked = facts.write_outages_during(self.from, sim.now()).iter().map(|it| it.period);
+        leaderless.take_while(move |it| it.until.is_none_or(|until| until > self.from)).chain(blocked)
+    }
 
-fn divide(sim: &dyn Simulation, period: Period, discovery: Micros, retry: Micros) -> AppOutage {
-    let leaderless = sim.facts().outage_periods().total_between(period.from, sim.now());
-    let stalled = period.length(sim.now()) - leaderless - discovery - retry;
-    AppOutage { period, stalled, leaderless, discovery, retry }
+    /// Until when the app had nothing to send, and the cluster worked.
+    fn idle_until(self, sim: &dyn Simulation) -> Micros {
+        let starts = self.cluster_outages(sim).map(|it| it.from).chain(self.first_sent);
+        starts.min().unwrap_or(self.from).max(self.from)
+    }
+
+    /// Since when the cluster has worked under its present leader, or now if it doesn't.
+    fn recovered_at(self, sim: &dyn Simulation) -> Micros {
+        let facts = sim.facts();
+        let ends = self.cluster_outages(sim).map(|it| it.until.unwrap_or(sim.now()));
+        let elected = facts.tenures().last().map(|tenure| tenure.from).filter(|&at| at > self.from);
+        // If the cluster worked throughout, only a repair can have helped.
+        ends.chain(elected).max().unwrap_or(facts.last_fault_at()).max(self.idle_until(sim))
+    }
+
+    fn divide(self, sim: &dyn Simulation, until: Option<Micros>, discovery: Micros, retry: Micros) -> AppOutage {
+        let period = Period { from: self.from, until };
+        let leaderless = sim.facts().outage_periods().total_between(self.from, sim.now());
+        let retry = retry + self.idle_until(sim) - self.from;
+        let stalled = period.length(sim.now()) - leaderless - discovery - retry;
+        AppOutage { period, stalled, leaderless, discovery, retry }
+    }
 }

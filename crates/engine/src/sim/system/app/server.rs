@@ -32,11 +32,16 @@ impl App {
             if database_write.is_none() {
                 host.respond(node, id, Response::Rejected(Reason("not_the_leader")));
             }
-            self.waiting.push(Waiting { attempt, id, database_write });
+            self.await_response(Waiting { attempt, id, database_write });
         } else {
             let id = host.submit(node, value_of(request));
-            self.waiting.push(Waiting { attempt, id, database_write: None });
+            self.await_response(Waiting { attempt, id, database_write: None });
         }
+    }
+
+    fn await_response(&mut self, waiting: Waiting) {
+        self.submitted.push((waiting.id, waiting.attempt.request as usize));
+        self.waiting.push(waiting);
     }
 
     /// Sends the responses that are ready, and hands resumed nodes their requests, even those that have timed out.
@@ -65,7 +70,7 @@ impl App {
         let Waiting { attempt, id, database_write } = waiting;
         let sim = host.sim();
         let answer = match sim.clients().request(id).map(|request| request.outcome) {
-            Some(RequestOutcome::Written { .. }) => Answer::Confirmed { id, at: sim.now() },
+            Some(RequestOutcome::Written { .. }) => Answer::Confirmed(id),
             Some(RequestOutcome::Rejected) => Answer::Refused { hint: sim.node(attempt.node).known_leader() },
             Some(RequestOutcome::Pending) => {
                 let is_awaited = self.find_task(attempt.timeout).is_some();
@@ -111,6 +116,9 @@ impl App {
         let delay = delay(kernel, attempt.node, ProcessId::Store);
         let is_in_time = kernel.now + delay < attempt.sent_at + self.config.timeout;
         if is_in_time && !kernel.network.drops_everything(attempt.node, ProcessId::Store) {
+            if let Answer::Confirmed(id) = answer {
+                self.state_mut(attempt.request).confirmed = Some(id);
+            }
             self.schedule(kernel, delay, Task::Receive(attempt, answer));
         }
     }

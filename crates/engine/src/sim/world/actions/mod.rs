@@ -252,6 +252,14 @@ impl<P: Protocol> World<P> {
     }
 
     fn send_client_request(&mut self, target: Target, request: Request) -> ActionResult {
+        if let Request::Write(value) = request
+            && self.has_writable_databases()
+            && let Some(node) =
+                self.kernel.resolve(target).filter(|&it| it.is_node() && self.sim().node(it).is_working())
+        {
+            self.write_to_database(node, value);
+            return Ok(());
+        }
         let running = self.process_slot(target).and_then(|slot| match self.kernel.statuses[slot] {
             Status::Up => Ok(slot),
             Status::Paused | Status::Down => Err(NOT_RUNNING),

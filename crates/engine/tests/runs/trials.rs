@@ -24,6 +24,7 @@ const CLUSTERS: [&str; 11] = [
 pub type Verdict = Result<(), String>;
 
 pub struct Trial {
+    pub scenario: Scenario,
     pub settled: Box<dyn Simulation>,
     pub timeout: Micros,
     pub script: Script,
@@ -34,7 +35,7 @@ impl Trial {
         let mut settled = scenario.open_with_history(1).unwrap();
         let timeout = settled.failover_rules().timeout;
         settled.run_until(12 * timeout);
-        Trial { script: random_script(settled.as_ref(), scenario.seed), settled, timeout }
+        Trial { script: random_script(settled.as_ref(), scenario.seed), scenario: scenario.clone(), settled, timeout }
     }
 
     /// Plays `script` on the settled cluster, until it has elected this many `successors` or the `timeouts` have passed.
@@ -58,15 +59,19 @@ pub fn scenario_of(cluster: &str) -> Scenario {
     parse_scenario(&format!("---\n{{algorithm: {cluster}}}")).unwrap().scenario
 }
 
+pub fn assert_holds(percent: usize, seeds: usize, check: impl Fn(&mut Trial) -> Vec<Verdict>) {
+    assert_holds_on(&CLUSTERS, percent, seeds, check);
+}
+
 /// Asserts that at least `percent` of the verdicts hold. Set `FIRST_SEED` and `SEEDS` to try other seeds, and pass `--nocapture` to
 /// see each miss as a scenario file.
 #[allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads its first seed, and reports its rate")]
-pub fn assert_holds(percent: usize, seeds: usize, check: impl Fn(&mut Trial) -> Vec<Verdict>) {
+pub fn assert_holds_on(clusters: &[&str], percent: usize, seeds: usize, check: impl Fn(&mut Trial) -> Vec<Verdict>) {
     let first_seed = std::env::var("FIRST_SEED").map_or(1, |seed| seed.parse().unwrap());
     let seeds = std::env::var("SEEDS").map_or(seeds, |count| count.parse().unwrap());
     let mut total = 0;
     let mut total_held = 0;
-    for cluster in CLUSTERS {
+    for cluster in clusters {
         let base = scenario_of(cluster);
         let mut checked = 0;
         let mut held = 0;
@@ -88,5 +93,5 @@ pub fn assert_holds(percent: usize, seeds: usize, check: impl Fn(&mut Trial) -> 
     }
     println!("In all: {total_held} of {total} hold");
     assert!(total >= seeds, "the scripts rarely depose a leader");
-    assert!(100 * total_held >= percent * total, "only {total_held} of {total} accounts hold");
+    assert!(100 * total_held >= percent * total, "only {total_held} of {total} verdicts hold");
 }

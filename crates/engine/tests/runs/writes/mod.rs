@@ -1,0 +1,5 @@
+//! What a fault costs in writes.
+
+mod app_events;
+mod database_requests;
+mod probes;

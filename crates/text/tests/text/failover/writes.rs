@@ -1,0 +1,95 @@
+//! What the story says about writes: the margin, stalls, and what a stale leader can still do.
+
+use super::helpers::{assert_tells, full_text, play, words};
+use conclave_engine::playback::player::Player;
+use conclave_text::headline::{Headline, Severity, headline};
+
+const KAFKA: &str = "kafka, nodes: 3, settings: {preset: kraft, min_insync: 2}";
+const PATRONI: &str = "lease, nodes: 3, first_leader: 1, settings: {preset: patroni, synchronous_mode: true}";
+
+fn story(player: &Player) -> Headline {
+    headline(&words(player), player.sim())
+}
+
+fn status(cluster: &str, script: &str, seconds: u64) -> Option<String> {
+    story(&play(cluster, script, seconds)).writes.map(|it| it.text)
+}
+
+#[test]
+fn the_margin_follows_each_algorithms_own_rule() {
+    let crashes = "at: 1s, crash: 2; at: 1s, crash: 3; at: 1s, crash: 4";
+    let cases = [
+        ("raft, first_leader: 1", "at: 1s, crash: 3", 2, "can commit: N1 reaches 4 of 5 voters and needs 3."),
+        ("paxos, first_leader: 1", crashes, 2, "are blocked: N1 reaches 2 of 5 voters and needs 3."),
+        ("zab", crashes, 60, "are blocked: at most 2 of 5 voters can reach each other, and a majority is 3."),
+        (KAFKA, "", 5, "can commit: the ISR has 3 replicas, and its minimum is 2."),
+        (
+            KAFKA,
+            crashes.trim_end_matches("; at: 1s, crash: 4"),
+            30,
+            "are blocked: the ISR has one replica, below its minimum of 2.",
+        ),
+        (KAFKA, "at: 1s, crash: 1", 2, "are blocked: no node is working as the leader."),
+        (PATRONI, "", 30, "can commit: the synchronous standby, N2, is streaming."),
+        (PATRONI, "at: 31s, crash: 2", 32, "are blocked: N1 is waiting for its standby, N2."),
+    ];
+    for (cluster, script, seconds, expected) in cases {
+        assert_eq!(status(cluster, script, seconds), Some(format!("Writes {expected}")));
+    }
+    for cluster in ["bully", "ring", "zookeeper", "lease"] {
+        assert_eq!(status(cluster, "", 30), None);
+    }
+}
+
+#[track_caller]
+fn assert_stall(player: &Player, parts: &[&str]) {
+    assert!(player.sim().accounts().current_stall().is_some());
+    let text = full_text(&story(player).account.unwrap());
+    parts.iter().for_each(|part| assert!(text.contains(part), "no \"{part}\" in:\n{text}"));
+}
+
+#[test]
+fn a_stall_says_what_would_end_it_and_then_what_did() {
+    let script = "at: 5s, crash: 3; at: 20s, crash: 2; at: 40s, restart: 2";
+    assert_stall(&play(KAFKA, script, 6), &["crashed N3", "N3 must fetch again, or be removed from the ISR."]);
+    assert_stall(&play(KAFKA, script, 21), &["crashed N2", "A replica must return"]);
+    let ended = play(KAFKA, script, 45);
+    assert_stall(&ended, &["below its minimum of 2", "N2 rejoined the ISR. The scenario restarted N2.", "for 20 s."]);
+    assert_eq!(story(&ended).story_title(), "Writes resumed after 20 s");
+}
+
+#[test]
+fn a_stall_names_the_new_standby() {
+    assert_stall(&play(PATRONI, "at: 31s, crash: 2", 80), &["Patroni dropped N2 as the standby. N3 took its place."]);
+}
+
+#[test]
+fn a_view_without_rows_says_that_the_isr_is_below_its_minimum() {
+    let headline = story(&play(KAFKA, "at: 5s, crash: 1; at: 20s, crash: 3", 40));
+    assert_eq!(headline.title, "Leader N2 can't commit");
+    assert!(headline.details.starts_with("The ISR has one replica, below its minimum of 2."), "{}", headline.details);
+}
+
+#[test]
+fn a_failover_includes_the_stall_that_its_winner_begins_with() {
+    let script = "at: 5s, crash: 3; at: 20s, crash: 1; at: 40s, restart: 3";
+    assert_tells(&play(KAFKA, script, 35), &["N2 was appointed", "Writes have not resumed"]);
+    assert_tells(&play(KAFKA, script, 45), &["No write could commit for 22.1 s.", "N2 led but couldn't commit"]);
+}
+
+#[test]
+fn a_key_makes_a_stale_leader_harmless() {
+    let cases = [
+        ("", "nothing stops it", Severity::SplitBrain),
+        ("unique_key: true", "the unique key stops it", Severity::Normal),
+        ("idempotency_key: true", "the idempotency key stops a second charge", Severity::Normal),
+    ];
+    for (key, verdict, severity) in cases {
+        let cluster =
+            format!("lease, nodes: 2, settings: {{preset: kubernetes}}, work: {{job: invoices, pace: 5s, {key}}}");
+        let headline = story(&play(&format!("{cluster}, first_leader: 1"), "at: 7s, pause: 1; at: 31s, resume: 1", 33));
+        let cost = headline.account.unwrap().rows.pop().unwrap().with_details();
+        assert!(cost.contains(verdict), "{cost}");
+        assert_eq!(headline.severity, severity, "{cost}");
+    }
+}

@@ -1,0 +1,142 @@
+//! What `run` reports about blocked, lost and repeated writes, and about missed jobs.
+
+use crate::run_check_link::cli;
+use crate::run_reports::{assert_in_order, row, summary, text};
+use serde_json::{Value, json};
+
+const PATRONI: &str = "algorithm: lease, nodes: 3, first_leader: 1, settings: {preset: patroni}";
+const KAFKA: &str = "algorithm: kafka, nodes: 3, settings: {preset: kraft, min_insync: 2}";
+
+/// The lengths, in whole milliseconds, of the periods in a list that began after the first second.
+fn lengths(periods: &Value) -> Vec<u64> {
+    let time = |period: &Value, field| period[field].as_u64().unwrap() / 1000;
+    let later = periods.as_array().unwrap().iter().filter(|period| time(period, "from_us") > 1000);
+    later.map(|period| time(period, "until_us") - time(period, "from_us")).collect()
+}
+
+#[test]
+fn a_write_whose_confirmation_never_reached_the_app_is_not_lost() {
+    let scenario = format!("{{{PATRONI}, app: true, script: [{{at: 15s, isolate: 1}}], until: 70s}}");
+    let report = text(&scenario);
+    assert!(!report.contains("lost") && !report.contains("acknowledgment"), "{report}");
+    let summary = summary(&scenario, &[]);
+    assert_eq!([&summary["app"]["lost"], &summary["lost_writes"]], [0, 0]);
+    assert_eq!(summary["failovers"][1]["cost"]["loses_writes"], false);
+}
+
+#[test]
+fn a_replaced_broker_does_not_hide_a_later_outage() {
+    let scenario = format!(
+        "{{{KAFKA}, until: 60s, script: [{{at: 5s, isolate: 1}}, {{at: 20s, crash: 3}}, {{at: 20s, crash: 2}},
+        {{at: 49s, heal: true}}, {{at: 50s, restart: 2}}, {{at: 50s, restart: 3}}]}}"
+    );
+    let report = text(&scenario);
+    assert_in_order(&report, &["Failover 2", "No write could commit for 30 s."]);
+    assert!(!report.contains("was active") && !report.contains("leaderless"), "{report}");
+    let outages = &summary(&scenario, &[])["write_outages"];
+    assert_eq!(lengths(outages), [8_042, 30_066]);
+    assert_eq!([&outages[1]["reason"], &outages[2]["reason"]], ["in_sync_replica", "leader"]);
+}
+
+#[test]
+fn a_stall_has_its_own_account_and_is_an_outage_for_the_app() {
+    let scenario = format!("{{{KAFKA}, app: {{timeout: 30s}}, script: [{{at: 10s, crash: 3}}], until: 30s}}");
+    let parts = [
+        "Unavailable:",
+        "9,026 ms from 10,000 to 19,026 ms (waiting for an in-sync replica)",
+        "Writes can commit: the ISR has 2 replicas, and its minimum is 2.",
+        "Stall 1, 10,000 to 19,026 ms: Writes resumed after 9,026 ms",
+        "The scenario crashed N3.",
+        "N1 waited for N3 in the ISR.",
+        "The controller removed N3 from the ISR.",
+        "10,000 ms  Writes are blocked: N1 is waiting for N3 in the ISR.",
+        "19,026 ms  Writes can commit",
+    ];
+    assert_in_order(&text(&scenario), &parts);
+    let summary = summary(&scenario, &[]);
+    assert_eq!((lengths(&summary["write_outages"]), lengths(&summary["app"]["outages"])), (vec![9_026], vec![9_226]));
+    let cause = json!({"reason": "in_sync_replica", "faults": [{"at_us": 10_000_000, "action": "crash", "target": 3}]});
+    assert_eq!(summary["stalls"][0]["cause"], cause);
+    assert!(summary["unavailable_us"].as_u64().unwrap() < 20_000, "this counts only the time without a leader");
+}
+
+#[test]
+fn runs_that_fall_into_a_failover_are_missed() {
+    let scenario = |script| {
+        format!(
+            "{{algorithm: lease, nodes: 2, settings: {{preset: kubernetes}}, work: {{job: scheduler, pace: 2s}},
+            script: [{script}], until: 60s}}"
+        )
+    };
+    let crash = scenario("{at: 21s, crash: leader}");
+    assert_eq!(summary(&crash, &[])["store"]["missed_runs"], 7);
+    assert!(row(&text(&crash), "What it cost").unwrap().contains("7 scheduled runs were missed."));
+    assert_eq!(summary(&scenario(""), &[])["store"]["missed_runs"], 0);
+}
+
+#[test]
+fn two_leaders_that_share_a_voter_can_both_commit_whenever_the_run_ends() {
+    for until in ["100ms", "199ms", "1s"] {
+        let report = text(&format!(
+            "{{algorithm: raft, nodes: 3, without: [forget_vote], network: {{latency: 10ms}}, until: {until},
+            settings: {{election_timeout: [1s, 2s]}}, script: [{{at: 0ms, cut: {{from: 1, to: 3}}}},
+            {{at: 10ms, timeout_now: 1}}, {{at: 35ms, crash: 2}}, {{at: 45ms, restart: 2}}, {{at: 50ms, timeout_now: 3}}]}}"
+        ));
+        assert!(report.contains("More than one leader can write.") && !report.contains("can't commit"), "{report}");
+    }
+}
+
+#[test]
+fn a_slow_demotion_is_one_outage() {
+    let scenario = format!(
+        "{{{PATRONI}, app: {{pace: 100ms, retries: 0}}, until: 90s,
+        script: [{{at: 21s, crash: S1}}, {{at: 62s, restart: S1}}]}}"
+    );
+    let summary = summary(&scenario, &[]);
+    assert_eq!((lengths(&summary["write_outages"]), lengths(&summary["app"]["outages"])), (vec![30_052], vec![34_797]));
+    assert_eq!(lengths(&summary["outages"]).len(), 1);
+}
+
+#[test]
+fn a_reply_in_flight_does_not_cut_the_apps_outage_short() {
+    let scenario = "{algorithm: raft, nodes: 3, first_leader: 1, settings: {preset: etcd}, until: 5s,
+        app: {pace: 1s, timeout: 1s, retries: 3}, script: [{at: 2042ms, partition: [[2, 3], [1]]}]}";
+    assert_eq!(lengths(&summary(scenario, &[])["app"]["outages"]), [1_415]);
+    assert!(text(scenario).contains("The app got no confirmation for 1.4 s."));
+}
+
+#[test]
+fn the_cost_counts_every_double_charge() {
+    let scenario = |work| {
+        format!(
+            "{{algorithm: lease, nodes: 2, first_leader: 1, settings: {{preset: kubernetes}}, until: 35s,
+            work: {{job: invoices, pace: 5s, {work}}}, script: [{{when: run claimed, pause: 1}}, {{at: 24188ms, resume: 1}}]}}"
+        )
+    };
+    let report = text(&scenario(""));
+    assert_in_order(&report, &["3 invoices were sent more than once (no. 1, 5 and 6).", "3 invoices were late."]);
+    assert!(!text(&scenario("idempotency_key: true")).contains("more than once"));
+}
+
+#[test]
+fn duplicates_belong_to_the_stall_and_requests_are_counted_once() {
+    let report = text(
+        "{algorithm: kafka, nodes: 3, settings: {preset: kafka_4}, app: true, until: 60s, script: [{at: 20100ms, crash: 3}]}",
+    );
+    assert_in_order(&report, &["Stall 1", "Retries applied 33 writes twice.", "206 confirmed; 33 applied twice"]);
+    assert!(!report.contains("First election") && !report.contains("acknowledged"), "{report}");
+}
+
+#[test]
+fn the_losses_of_one_failover_take_one_line() {
+    let report = text(&conclave_test_support::repo::read("docs/examples/app.yaml"));
+    let lines: Vec<&str> = report.lines().filter(|line| line.contains("is lost.")).collect();
+    assert!(matches!(lines[..], [line] if line.ends_with("(9 more like this.)")), "{report}");
+}
+
+#[test]
+fn extreme_retries_are_refused_with_the_limit() {
+    let output = cli(&["run", "-"], "{algorithm: raft, app: {pace: 1ms, timeout: 1ms, retries: 100, backoff: 0ms}}");
+    assert!(!output.status.success());
+    assert!(String::from_utf8_lossy(&output.stderr).contains("the limit is 5000"));
+}
