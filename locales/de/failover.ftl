@@ -606,6 +606,7 @@ timeline-writes-blocked-for = Commits blockiert: { $time }
 stall-label-lack = Was fehlte
 stall-label-outlook = Was es beenden würde
 stall-label-end = Was es beendete
+stall-rows = Die Blockade, Schritt für Schritt
 stall-outcome = Commits nach { $time } wieder möglich
 stall-leader-stayed =
     { $database ->

@@ -606,6 +606,7 @@ timeline-writes-blocked-for = Writes blocked: { $time }
 stall-label-lack = What was missing
 stall-label-outlook = What would end it
 stall-label-end = What ended it
+stall-rows = The stall, step by step
 stall-outcome = Writes resumed after { $time }
 stall-leader-stayed =
     { $database ->

@@ -99,6 +99,10 @@ pub fn assert_matches(actual: &Value, expected: &Value, path: &str) {
         (Value::String(text), _) if expected == "<text>" => assert!(!text.is_empty(), "{path} is empty"),
         (Value::Number(_), _) if expected == "<number>" => {}
         (Value::Array(_), _) if expected == "<list>" => {}
+        // Earlier releases didn't count the runs that fell into an outage. See docs/upgrading.md.
+        (Value::Number(_), _) if path.ends_with(".missed_runs") => {
+            assert!(actual.as_u64() >= expected.as_u64(), "{path}")
+        }
         _ => assert_eq!(actual, expected, "{path}"),
     }
 }

@@ -3,6 +3,7 @@
 use crate::stale_write::holds_stale_write;
 use conclave_engine::accounts::failover::Obstacle;
 use conclave_engine::sim::cluster::term_and_role::Role;
+use conclave_engine::sim::facts::Missing;
 use conclave_engine::sim::{Fault, Flight, ProcessId, ResumeOrder, Simulation, Target, WorkerStage, WriteOutcome};
 use conclave_text::headline::{is_isolated_candidate, reachable_voters};
 
@@ -67,6 +68,7 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
     let is_recovering = sim.history().actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
         && voters_up < voters.len()
         && obstacle.is_some();
+    let missing = sim.facts().writability().and_then(|it| it.missing);
     let regions = &sim.labels().regions;
     let has_lost_service =
         sim.service_quorum().is_some_and(|quorum| !quorum.has_majority()) && crashed_service_region(sim).is_some();
@@ -99,6 +101,8 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
         },
         None => Suggestion::Watch,
         Some(_) if sim.accounts().latest_failover().is_some_and(|it| it.win.is_none()) => Suggestion::Watch,
+        Some(_) if missing == Some(Missing::MinIsr) && voters_up < voters.len() => Suggestion::Restart,
+        Some(_) if missing.is_some() && sim.accounts().current_stall().is_some() => Suggestion::Watch,
         Some(_) if !has_workload && !was_tried(|fault| matches!(fault, Fault::Crash(_))) => Suggestion::Crash,
         Some(_) if !has_workload && !was_partitioned(sim) => Suggestion::Partition,
         Some(_) if sim.has_system() => Suggestion::Watch,

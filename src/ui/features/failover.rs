@@ -41,11 +41,13 @@ pub fn FailoverRows(session: Session) -> impl IntoView {
         visit.set(Some(Visit { rows, index, event_count: session.with_sim(|sim| sim.event_count()) }));
     });
     let row = move |index| view! { <FailoverRow rows index current on_seek/> };
+    let is_stall = move || rows.with(|rows| rows.iter().any(|row| row.kind == RowKind::Lack));
+    let list_label = move || if is_stall() { t!("stall-rows") } else { t!("failover-rows") };
     let toggle_label = move || if is_expanded.get() { t!("failover-show-less") } else { t!("failover-show-all") };
     view! {
         <Show when=move || rows.with(|rows| !rows.is_empty())>
             <div class="failover" class:expanded=is_expanded class:visiting=move || visited.get().is_some()>
-                <ol aria-label=t!("failover-rows")>{(0..MAX_ROWS).map(row).collect_view()}</ol>
+                <ol aria-label=list_label>{(0..MAX_ROWS).map(row).collect_view()}</ol>
                 <PhaseBar session/>
                 <button
                     class="linkish failover-toggle"

@@ -39,6 +39,8 @@ export class PlayPage {
     this.warningBadge = root.locator(".warning-badge");
     this.whyButton = button(this.headline, "Details");
     this.failoverRows = root.getByRole("list", { name: "The failover, step by step" }).getByRole("listitem");
+    this.stallRows = root.getByRole("list", { name: "The stall, step by step" }).getByRole("listitem");
+    this.writeStatus = root.locator(".headline-writes");
     this.allRowsButton = button(this.headline, "All steps");
     this.phases = root.getByRole("list", { name: "Where the time went" }).getByRole("listitem");
     this.timeoutButton = button(this.story.locator(".pickers"), "Timeout");

@@ -56,3 +56,11 @@ fn the_outcome_agrees_with_each_option() {
         }
     }
 }
+
+#[test]
+fn lost_orders_are_not_blamed_on_a_primary_that_is_down() {
+    let mut player = open_document(&conclave_test_support::repo::read("docs/examples/app.yaml"));
+    player.advance(55 * SECOND);
+    (1..=3).for_each(|node| _ = player.apply_action(Fault::Crash(conclave_test_support::cluster::target(node))));
+    assert_eq!(Outcome::of(player.sim()).safety.reason, "The database has lost 10 confirmed orders.");
+}

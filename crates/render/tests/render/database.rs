@@ -5,10 +5,15 @@ use conclave_render::picture::{Boxes, Mark, Picture, StageOptions, StageState, l
 use conclave_test_support::scenario_run::{n, open_document};
 
 fn picture(app: &str, seconds: u64) -> Picture {
-    let mut player = open_document(&format!(
+    let document = format!(
         "algorithm: lease\nnodes: 3\nsettings: {{ preset: patroni }}\nnetwork: {{ latency: 1ms }}\napp: {app}\n\
          script: [{{ at: 11s, partition: [[], [1]] }}, {{ at: 17s, crash: 1 }}]"
-    ));
+    );
+    draw(&document, seconds)
+}
+
+fn draw(document: &str, seconds: u64) -> Picture {
+    let mut player = open_document(document);
     player.advance(seconds * SECOND);
     Picture::new(
         StageState::from_sim(player.sim()),
@@ -48,4 +53,26 @@ fn the_parts_of_an_outage_add_up() {
     let texts: Vec<&str> = labels_in(&picture.store).iter().map(|label| label.text.as_str()).collect();
     assert!(texts.contains(&"outage: 32 s"), "{texts:?}");
     assert!(texts.contains(&"25 s without a primary + 6 s for health checks + 1 s for the next attempt"), "{texts:?}");
+}
+
+#[test]
+fn a_worker_whose_lock_has_expired_is_not_said_to_hold_it() {
+    let document = "algorithm: lease\nnodes: 2\nfirst_leader: 1\nsettings: { preset: kubernetes }\n\
+                    work: { job: payments, pace: 5s }\nscript: [{ at: 8s, pause: 1 }]";
+    let notes = |seconds| {
+        let picture = draw(document, seconds);
+        labels_in(&picture.nodes[0].note).iter().map(|label| label.text.clone()).collect::<Vec<_>>().join(", ")
+    };
+    assert!(notes(9).contains("holds the lock"), "{}", notes(9));
+    assert!(notes(40).contains("thinks it has the lock"), "{}", notes(40));
+}
+
+#[test]
+fn a_crashed_service_has_no_members_left() {
+    let mut player = open_document(
+        "algorithm: lease\nnodes: 3\nsettings: { preset: patroni }\n\
+         regions: { east: { nodes: [1, 2, 3], service: 3 } }\nscript: [{ at: 5s, crash: S1 }]",
+    );
+    player.advance(6 * SECOND);
+    assert_eq!(player.sim().service_quorum().map(|quorum| (quorum.available, quorum.total)), Some((0, 3)));
 }

@@ -89,7 +89,7 @@ impl Damage {
         }
     }
 
-    pub fn record_overwrites(&mut self, sim: &dyn Simulation, step: &Step) {
+    pub fn record_overwrites(&mut self, step: &Step) {
         for &note in &step.notes {
             let (count, first) = match note {
                 Note::EntriesTruncated { first, last } => (last + 1 - first, Some(first)),

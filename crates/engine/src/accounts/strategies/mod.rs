@@ -106,7 +106,7 @@ impl<S: Strategy> Reader for FailoverReader<S> {
             Arc::make_mut(&mut latest).damage.record_harm(sim, step);
         }
         if step.has_failover_note() {
-            Arc::make_mut(&mut latest).damage.record_overwrites(sim, step);
+            Arc::make_mut(&mut latest).damage.record_overwrites(step);
         }
         stall::follow(&mut self.findings.stalls, sim, &latest);
         self.order = order.filter(|_| latest.ended != Some(Mark::now(sim)));
