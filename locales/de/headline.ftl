@@ -232,7 +232,7 @@ writes-margin-isr =
        *[other] { $has } Replikate
     }{ $is_short ->
         [true] , weniger als das Minimum von { $needs }
-       *[false] , das Minimum ist { $needs }
+       *[false] { " " }und braucht { $needs }
     }
 writes-margin-no-standby =
     { $past ->

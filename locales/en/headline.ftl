@@ -238,7 +238,7 @@ writes-margin-isr =
        *[other] { $has } replicas
     }{ $is_short ->
         [true] , below its minimum of { $needs }
-       *[false] , and its minimum is { $needs }
+       *[false] { " " }and needs { $needs }
     }
 writes-margin-no-standby =
     { $past ->

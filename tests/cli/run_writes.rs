@@ -44,7 +44,7 @@ fn a_stall_has_its_own_account_and_is_an_outage_for_the_app() {
     let parts = [
         "Unavailable:",
         "9,026 ms from 10,000 to 19,026 ms (waiting for an in-sync replica)",
-        "Writes can commit: the ISR has 2 replicas, and its minimum is 2.",
+        "Writes can commit: the ISR has 2 replicas and needs 2.",
         "Stall 1, 10,000 to 19,026 ms: Writes resumed after 9,026 ms",
         "The scenario crashed N3.",
         "N1 waited for N3 in the ISR.",

@@ -18,4 +18,4 @@ mod release_de7134c9;
 #[cfg(feature = "cli")]
 mod release_f00c62f;
 #[cfg(feature = "cli")]
-mod revision_15;
+mod revisions;

@@ -71,7 +71,7 @@ fn a_worker_whose_lock_has_expired_is_not_said_to_hold_it() {
 fn a_crashed_service_has_no_members_left() {
     let mut player = open_document(
         "algorithm: lease\nnodes: 3\nsettings: { preset: patroni }\n\
-         regions: { east: { nodes: [1, 2, 3], service: 3 } }\nscript: [{ at: 5s, crash: S1 }]",
+         regions: { north: [1, 2, etcd-1], south: [3, etcd-2], witness: [etcd-3] }\nscript: [{ at: 5s, crash: S1 }]",
     );
     player.advance(6 * SECOND);
     assert_eq!(player.sim().service_quorum().map(|quorum| (quorum.available, quorum.total)), Some((0, 3)));

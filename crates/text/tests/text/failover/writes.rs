@@ -22,7 +22,7 @@ fn the_margin_follows_each_algorithms_own_rule() {
         ("raft, first_leader: 1", "at: 1s, crash: 3", 2, "can commit: N1 reaches 4 of 5 voters and needs 3."),
         ("paxos, first_leader: 1", crashes, 2, "are blocked: N1 reaches 2 of 5 voters and needs 3."),
         ("zab", crashes, 60, "are blocked: at most 2 of 5 voters can reach each other, and a majority is 3."),
-        (KAFKA, "", 5, "can commit: the ISR has 3 replicas, and its minimum is 2."),
+        (KAFKA, "", 5, "can commit: the ISR has 3 replicas and needs 2."),
         (
             KAFKA,
             crashes.trim_end_matches("; at: 1s, crash: 4"),
