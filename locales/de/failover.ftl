@@ -232,9 +232,9 @@ failover-failed-to-win = { $node } scheiterte in { $term }
 failover-never-took-over = { $node } wurde bestimmt, übernahm aber nie
 failover-led-briefly = Der Sieg von { $node } hielt nicht
 failover-election-restarted = Die Wahl musste neu beginnen
-failover-blocked = { $time } lang blockiert
+failover-blocked = { $time } lang war keine Übernahme möglich
 failover-blocked-until =
-    { $time } lang blockiert, bis { $by_user ->
+    { $time } lang war keine Übernahme möglich, bis { $by_user ->
         [true] du { $did } hast
        *[false] das Szenario { $did } hat
     }

@@ -240,4 +240,4 @@ writes-margin-no-standby =
        *[false] { $leader } wartet auf seinen Standby { $nodes }
     }
 writes-margin-standby = der synchrone Standby { $nodes } ist verbunden
-writes-margin-alone = { $leader } wartet auf kein Replikat
+writes-margin-alone = { $leader } bestätigt sie, ohne auf ein Replikat zu warten

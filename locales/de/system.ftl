@@ -187,7 +187,7 @@ system-requests =
     { $fate ->
         [confirmed] { $count } bestätigt
         [lost] { $count } bestätigt, dann verloren
-        [duplicated] { $count } doppelt ausgeführt
+        [duplicated] { $count } mehrfach ausgeführt
         [unknown] { $count } ungewiss
         [failed] { $count } gescheitert
        *[pending] { $count } offen
@@ -196,7 +196,7 @@ system-requests-short =
     { $fate ->
         [confirmed] { $count } OK
         [lost] { $count } verloren
-        [duplicated] { $count } doppelt
+        [duplicated] { $count } mehrfach
         [unknown] { $count } ungewiss
         [failed] { $count } Fehler
        *[pending] { $count } offen
@@ -212,11 +212,11 @@ system-phase =
     { $phase ->
         [stalled] { $time } mit hängenden Writes
         [primary] { $time } ohne Primary
-        [leader] { $time } ohne Leader
+        [leader] { $time } ohne arbeitenden Leader
         [checks] { $time } für Health Checks
         [metadata] { $time } für neue Metadaten
         [search] { $time } für die Leader-Suche
-       *[retry] { $time } für den nächsten Versuch
+       *[retry] { $time } zwischen Versuchen
     }
 system-phase-short =
     { $phase ->
@@ -249,8 +249,8 @@ system-cost-late =
     }
 system-cost-duplicates =
     { $count ->
-        [one] Ein Retry hat { $count } Write doppelt ausgeführt.
-       *[other] Retries haben { $count } Writes doppelt ausgeführt.
+        [one] Ein Retry hat { $count } Write mehrfach ausgeführt.
+       *[other] Retries haben { $count } Writes mehrfach ausgeführt.
     }
 system-cost-outage =
     { $count ->

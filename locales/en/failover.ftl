@@ -232,9 +232,9 @@ failover-failed-to-win = { $node } failed to win { $term }
 failover-never-took-over = { $node } was chosen, but never took over
 failover-led-briefly = { $node }'s win didn't last
 failover-election-restarted = The election had to start again
-failover-blocked = Blocked for { $time }
+failover-blocked = No takeover was possible for { $time }
 failover-blocked-until =
-    Blocked for { $time }, until { $by_user ->
+    No takeover was possible for { $time }, until { $by_user ->
         [true] you
        *[false] the scenario
     } { $did }

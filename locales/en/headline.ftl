@@ -246,4 +246,4 @@ writes-margin-no-standby =
        *[false] { $leader } is waiting for its standby, { $nodes }
     }
 writes-margin-standby = the synchronous standby, { $nodes }, is streaming
-writes-margin-alone = { $leader } doesn't wait for a replica
+writes-margin-alone = { $leader } confirms them without waiting for a replica

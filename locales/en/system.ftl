@@ -187,7 +187,7 @@ system-requests =
     { $fate ->
         [confirmed] { $count } confirmed
         [lost] { $count } confirmed, then lost
-        [duplicated] { $count } applied twice
+        [duplicated] { $count } applied more than once
         [unknown] { $count } unknown
         [failed] { $count } failed
        *[pending] { $count } waiting
@@ -196,7 +196,7 @@ system-requests-short =
     { $fate ->
         [confirmed] { $count } OK
         [lost] { $count } lost
-        [duplicated] { $count } twice
+        [duplicated] { $count } repeated
         [unknown] { $count } unknown
         [failed] { $count } failed
        *[pending] { $count } waiting
@@ -212,11 +212,11 @@ system-phase =
     { $phase ->
         [stalled] { $time } with writes stuck
         [primary] { $time } without a primary
-        [leader] { $time } without a leader
+        [leader] { $time } without a working leader
         [checks] { $time } for health checks
         [metadata] { $time } to refresh metadata
         [search] { $time } to find the leader
-       *[retry] { $time } for the next attempt
+       *[retry] { $time } between attempts
     }
 system-phase-short =
     { $phase ->
@@ -249,8 +249,8 @@ system-cost-late =
     }
 system-cost-duplicates =
     { $count ->
-        [one] A retry applied { $count } write twice.
-       *[other] Retries applied { $count } writes twice.
+        [one] A retry applied { $count } write more than once.
+       *[other] Retries applied { $count } writes more than once.
     }
 system-cost-outage =
     { $count ->

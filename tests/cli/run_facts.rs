@@ -162,7 +162,10 @@ fn an_expired_lease_has_a_lock_delay_and_no_other_holder() {
     };
     assert_eq!(row(&run("11s"), "Not running"), Some("S1 (paused)"));
     assert_in_order(&run("40s"), &["lock delay of 60 s", "steps down: it no longer holds the lease"]);
-    assert_in_order(&run("120s"), &["Blocked for", "lock delay of 60 s", "Recent actions:", "paused S1 (10,000 ms)"]);
+    assert_in_order(
+        &run("120s"),
+        &["No takeover was possible for", "lock delay of 60 s", "Recent actions:", "paused S1 (10,000 ms)"],
+    );
 }
 
 #[test]

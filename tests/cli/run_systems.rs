@@ -7,9 +7,9 @@ use conclave_test_support::repo;
 fn the_report_counts_the_requests_and_splits_the_outage() {
     let scenario = repo::read("docs/examples/app.yaml");
     let rows = [
-        "10 acknowledged writes were lost",
         "10 confirmed, then lost",
         "12 s without a primary + 6 s for health checks",
+        "10 acknowledged writes were lost",
     ];
     assert_in_order(&text(&scenario), &rows);
     let app = &summary(&scenario, &[])["app"];
@@ -23,6 +23,6 @@ fn the_report_counts_the_requests_and_splits_the_outage() {
 fn a_repeated_invoice_is_a_cost_of_its_failover() {
     let scenario = "{algorithm: lease, nodes: 3, settings: {preset: kubernetes}, until: 50s,
         work: {job: invoices, pace: 4s, unique_key: true}, script: [{when: invoice sent, crash: leader}]}";
-    assert_in_order(&text(scenario), &["What it cost:", "sent more than once (no. 1)", "1 sent more than once"]);
+    assert_in_order(&text(scenario), &["1 sent more than once", "What it cost:", "sent more than once (no. 1)"]);
     assert_eq!(summary(scenario, &[])["charges"]["repeated"], 1);
 }

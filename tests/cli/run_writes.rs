@@ -123,7 +123,10 @@ fn duplicates_belong_to_the_stall_and_requests_are_counted_once() {
     let report = text(
         "{algorithm: kafka, nodes: 3, settings: {preset: kafka_4}, app: true, until: 60s, script: [{at: 20100ms, crash: 3}]}",
     );
-    assert_in_order(&report, &["Stall 1", "Retries applied 33 writes twice.", "206 confirmed; 33 applied twice"]);
+    assert_in_order(
+        &report,
+        &["206 confirmed; 33 applied more than once", "Stall 1", "Retries applied 33 writes more than once."],
+    );
     assert!(!report.contains("First election") && !report.contains("acknowledged"), "{report}");
 }
 
@@ -139,4 +142,14 @@ fn extreme_retries_are_refused_with_the_limit() {
     let output = cli(&["run", "-"], "{algorithm: raft, app: {pace: 1ms, timeout: 1ms, retries: 100, backoff: 0ms}}");
     assert!(!output.status.success());
     assert!(String::from_utf8_lossy(&output.stderr).contains("the limit is 5000"));
+}
+
+#[test]
+fn a_request_that_the_app_gave_up_on_counts_even_if_it_was_applied_twice() {
+    let costs = ["true", "false"].map(|ids| {
+        let report =
+            text(&format!("{{{KAFKA}, app: {{request_ids: {ids}}}, until: 30s, script: [{{at: 10s, crash: 3}}]}}"));
+        row(&report, "What it cost").unwrap().split_once("gave up on").unwrap().1.to_owned()
+    });
+    assert_eq!(costs[0], costs[1]);
 }

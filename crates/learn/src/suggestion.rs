@@ -68,7 +68,7 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
     let is_recovering = sim.history().actions.last().is_some_and(|action| matches!(action.fault, Fault::Restart(_)))
         && voters_up < voters.len()
         && obstacle.is_some();
-    let missing = sim.facts().writability().and_then(|it| it.missing);
+    let blocked = sim.facts().writability().filter(|it| !it.can_commit());
     let regions = &sim.labels().regions;
     let has_lost_service =
         sim.service_quorum().is_some_and(|quorum| !quorum.has_majority()) && crashed_service_region(sim).is_some();
@@ -101,8 +101,10 @@ pub fn suggest_next(sim: &dyn Simulation) -> Suggestion {
         },
         None => Suggestion::Watch,
         Some(_) if sim.accounts().latest_failover().is_some_and(|it| it.win.is_none()) => Suggestion::Watch,
-        Some(_) if missing == Some(Missing::MinIsr) && voters_up < voters.len() => Suggestion::Restart,
-        Some(_) if missing.is_some() && sim.accounts().current_stall().is_some() => Suggestion::Watch,
+        Some(_) if blocked.is_some_and(|it| it.missing == Some(Missing::MinIsr) && voters_up < it.needs) => {
+            Suggestion::Restart
+        }
+        Some(_) if blocked.is_some() && sim.accounts().current_stall().is_some() => Suggestion::Watch,
         Some(_) if !has_workload && !was_tried(|fault| matches!(fault, Fault::Crash(_))) => Suggestion::Crash,
         Some(_) if !has_workload && !was_partitioned(sim) => Suggestion::Partition,
         Some(_) if sim.has_system() => Suggestion::Watch,

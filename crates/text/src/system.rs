@@ -56,9 +56,8 @@ fn describe_cost(sim: &dyn Simulation, scope: Scope, failover: Option<&Failover>
             || (scope.from..scope.next).contains(&end) && outages.iter().any(is_in)
     };
     let requests = app.requests();
-    let count = |fates: &[RequestFate]| requests.iter().filter(|it| fates.contains(&it.fate)).filter(is_own).count();
-    let duplicates = count(&[RequestFate::Duplicated]);
-    let given_up = count(&[RequestFate::Failed, RequestFate::Unknown]);
+    let duplicates = requests.iter().filter(|it| it.fate == RequestFate::Duplicated).filter(is_own).count();
+    let given_up = requests.iter().filter(|it| it.is_abandoned()).filter(is_own).count();
     let length = outages.iter().filter_map(|outage| Some(outage.until? - outage.from)).max();
     SystemCost {
         damage: (duplicates > 0).then(|| t!("system-cost-duplicates", count = duplicates)),

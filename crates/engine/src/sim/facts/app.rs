@@ -45,6 +45,13 @@ pub struct AppRequest {
     pub confirmation: Option<(ProcessId, u64)>,
 }
 
+impl AppRequest {
+    /// Whether the app gave up without a confirmation, whatever became of the write.
+    pub fn is_abandoned(self) -> bool {
+        self.finished_at.is_some() && self.confirmation.is_none()
+    }
+}
+
 /// The app of a run.
 #[derive(Clone, Copy)]
 pub struct AppFacts<'a> {

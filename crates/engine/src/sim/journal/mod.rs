@@ -97,11 +97,18 @@ impl Kernel {
 }
 
 /// Reads the journal as it grows, on behalf of a higher layer. A reader rewinds with the run, and can't change it.
-pub trait Reader: std::fmt::Debug + Send + Sync {
+pub trait Reader: Send + Sync {
     /// Called after each step that isn't routine. Returns `true` to be called after routine steps too.
     fn read(&mut self, sim: &dyn Simulation) -> bool;
     fn findings(&self) -> &dyn Any;
     fn duplicate(&self) -> Box<dyn Reader>;
+}
+
+// As a supertrait, `Debug` would link the formatting of every account into the web app's first load.
+impl std::fmt::Debug for dyn Reader {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str("Reader")
+    }
 }
 
 impl Clone for Box<dyn Reader> {

@@ -100,7 +100,8 @@ pub fn describe_run(recording: &Recording, until: Moment) -> Result<(String, Box
     if !sim.elects_leader() {
         messages.extend(describe_messages(&words, sim).map(|text| ("Sent".into(), text)));
     }
-    let mut sections = vec![heading, format_rows(sim, &availability::writability_rows(sim))];
+    let costs = [availability::writability_rows(sim), system_rows::system_rows(sim)].concat();
+    let mut sections = vec![heading, format_rows(sim, &costs)];
     sections.extend(accounts::describe_accounts(&words, sim));
     sections.extend([outcome, timeline.finish(), format_rows(sim, &messages)]);
     sections.retain(|section| !section.is_empty());

@@ -5,7 +5,6 @@ use super::availability::leadership_rows;
 use super::database_rows::database_rows;
 use super::recap::Recap;
 use super::single_decree::decree_rows;
-use super::system_rows::system_rows;
 use super::write_rows::write_rows;
 use conclave_engine::lab::{commit_round_trip, survives_region_failures};
 use conclave_engine::sim::{FencingMode, Job, ProcessId, Simulation, Status, Verdict, check_linearizability};
@@ -24,7 +23,6 @@ pub(super) fn outcome_rows(words: &Words, simulation: &dyn Simulation, recap: &R
         rows.extend(leadership(words, simulation));
         rows.extend(stopped_processes(simulation));
         rows.extend(leadership_rows(simulation));
-        rows.extend(system_rows(simulation));
         rows.extend(write_rows(words, simulation));
         rows.extend(background(simulation, recap));
     } else {

@@ -29,6 +29,10 @@ fn app_rows(sim: &dyn Simulation, app: AppFacts) -> Vec<Row> {
     if applied > 0 {
         rows.push(("Unknown, but applied", format_number(applied as u64)));
     }
+    let unconfirmed = requests.iter().filter(|it| it.fate == RequestFate::Duplicated && it.is_abandoned()).count();
+    if unconfirmed > 0 {
+        rows.push(("Repeated, never confirmed", format_number(unconfirmed as u64)));
+    }
     let deduplicated = requests.iter().filter(|request| request.commits > 1).count();
     if deduplicated > 0 && app.config().has_request_ids {
         rows.push(("Deduplicated by ID", format_number(deduplicated as u64)));

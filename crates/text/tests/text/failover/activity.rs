@@ -28,7 +28,7 @@ fn the_wait_for_an_absent_winner_is_told_while_it_lasts_and_is_a_phase() {
         assert_eq!(title(&player), "Waiting for N4 to lead");
         assert_tells(&player, &["N4, so the nodes that expect N4 to lead will wait"]);
         player.advance(20 * SECOND);
-        assert_tells(&player, &["Blocked for", "expected N4 to lead were left waiting.\nN3 won"]);
+        assert_tells(&player, &["No takeover was possible for", "expected N4 to lead were left waiting.\nN3 won"]);
         let phases = headline(&words(&player), player.sim()).account.unwrap().describe_phases();
         assert!(phases.contains("Waiting for N4: "), "{phases}");
     }

@@ -92,7 +92,11 @@ fn a_heal_that_ends_a_deadlock_belongs_to_the_same_failover() {
     let player = play("raft, nodes: 9", script, 9);
     assert_tells(
         &player,
-        &["split the network into 3 groups", "Blocked for 1,009 ms, until the scenario healed", "commit for 1,"],
+        &[
+            "split the network into 3 groups",
+            "No takeover was possible for 1,009 ms, until the scenario healed",
+            "commit for 1,",
+        ],
     );
 }
 

@@ -130,7 +130,7 @@ fn a_timeout_just_after_a_recovery_counts_as_the_detection() {
 #[test]
 fn an_obstacle_that_outlasts_the_detection_is_told_after_it() {
     let script = "at: 1s, crash: 4; at: 1s, crash: 1; at: 1s, crash: 5; at: 1300ms, restart: 1";
-    assert_tells(&play("zab", script, 4), &["noticed after", "Blocked for 300 ms, until", "N3 won"]);
+    assert_tells(&play("zab", script, 4), &["noticed after", "No takeover was possible for 300 ms, until", "N3 won"]);
 }
 
 #[test]

@@ -96,17 +96,17 @@ fn an_obstacle_counts_only_once_it_costs_time() {
     let outage =
         |until| play("lease", &format!("at: 5s, crash: leader; at: 5800ms, crash: S1; at: {until}, restart: S1"), 20);
     assert_eq!(phase_ids(&outage("6500ms")), ["detection", "poll", "election"]);
-    assert_tells(&outage("12s"), &["Blocked for 6,200 ms", "noticed after"]);
+    assert_tells(&outage("12s"), &["No takeover was possible for 6,200 ms", "noticed after"]);
     let raft = play("raft, nodes: 2", "at: 5s, crash: leader; at: 7s, restart: 1; at: 7s, restart: 2", 12);
     assert_eq!(phase_ids(&raft)[..2], ["detection", "blocked"]);
-    assert_tells(&raft, &["noticed after", "Blocked for"]);
+    assert_tells(&raft, &["noticed after", "No takeover was possible for"]);
 }
 
 #[test]
 fn a_broken_ring_is_blocked_until_its_repair_and_then_waits_for_a_timer() {
     let player = play("ring, nodes: 4", "at: 5s, cut: {from: 2, to: 3}; at: 5s, crash: 4; at: 12s, heal: true", 20);
     assert_eq!(phase_ids(&player), ["election", "blocked", "retry", "election"]);
-    assert_tells(&player, &["N3 had already timed out at 6,802 ms", "Blocked for 5,059 ms"]);
+    assert_tells(&player, &["N3 had already timed out at 6,802 ms", "No takeover was possible for 5,059 ms"]);
 }
 
 #[test]
