@@ -4,6 +4,7 @@ use crate::trials::{Trial, Verdict, assert_holds_on};
 use conclave_engine::sim::{
     Fault, Initiator, MILLISECOND, Micros, Pcg, RequestOutcome, ShortText, Simulation, Target, Value,
 };
+use conclave_test_support::scenario_run::open_document;
 use conclave_test_support::sweep;
 
 const CLUSTERS: [&str; 9] = [
@@ -99,4 +100,16 @@ fn probe_run(trial: &mut Trial) -> Vec<Verdict> {
 #[test]
 fn a_probe_write_is_confirmed_exactly_when_a_write_can_commit() {
     assert_holds_on(&CLUSTERS, 99, sweep::size(80, 1_500), probe_run);
+}
+
+#[test]
+fn a_kafka_outage_ends_when_the_waiting_write_is_confirmed() {
+    for seed in 1..=20 {
+        let script = "[{at: 2s, cut: {from: 3, to: 1}}, {at: 3s, request: x=1}]";
+        let mut player = open_document(&format!("algorithm: kafka\nseed: {seed}\nscript: {script}"));
+        player.advance(8_000 * MILLISECOND);
+        let (_, write) = player.sim().clients().all().next().unwrap();
+        let outage = player.sim().facts().write_outages().last().unwrap();
+        assert_eq!(outage.period.until, Some(write.completed.unwrap().0), "seed {seed}");
+    }
 }
