@@ -649,6 +649,7 @@ stall-left-isr =
         [true] { $leader } beantragte das nach Ablauf von replica.lag.time.max.ms.
        *[false] Das tut er, wenn die Session eines Brokers endet.
     }
+stall-after-repairs = { $repairs }. Erst dadurch war das möglich.
 stall-new-standby = { $nodes } trat an seine Stelle.
 stall-no-standby = { $leader } arbeitete ohne synchronen Standby weiter.
 stall-leader-lost = Ein Failover begann, bevor Commits wieder möglich waren

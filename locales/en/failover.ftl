@@ -649,6 +649,7 @@ stall-left-isr =
         [true] { $leader } asked for that when replica.lag.time.max.ms ran out.
        *[false] It does that when a broker's session ends.
     }
+stall-after-repairs = { $repairs }, which made that possible.
 stall-new-standby = { $nodes } took its place.
 stall-no-standby = { $leader } went on without a synchronous standby.
 stall-leader-lost = A failover began before writes resumed

@@ -31,7 +31,7 @@ fn a_replaced_broker_does_not_hide_a_later_outage() {
         {{at: 49s, heal: true}}, {{at: 50s, restart: 2}}, {{at: 50s, restart: 3}}]}}"
     );
     let report = text(&scenario);
-    assert_in_order(&report, &["Failover 2", "No write could commit for 30 s."]);
+    assert_in_order(&report, &["Failover 2", "No write could commit for 30.1 s."]);
     assert!(!report.contains("was active") && !report.contains("leaderless"), "{report}");
     let outages = &summary(&scenario, &[])["write_outages"];
     assert_eq!(lengths(outages), [8_042, 30_066]);
@@ -152,4 +152,32 @@ fn a_request_that_the_app_gave_up_on_counts_even_if_it_was_applied_twice() {
         row(&report, "What it cost").unwrap().split_once("gave up on").unwrap().1.to_owned()
     });
     assert_eq!(costs[0], costs[1]);
+}
+
+#[test]
+fn a_leader_that_stays_has_no_failover_and_each_change_of_margin_has_a_line() {
+    let report = text(
+        "{algorithm: raft, first_leader: 1, until: 12s,
+        script: [{at: 2s, crash: 2}, {at: 4s, crash: 3}, {at: 6s, crash: 4}, {at: 10s, restart: 2}]}",
+    );
+    let parts = [
+        "Stall 1, 6,000 to 10,0",
+        "2,000 ms  Writes can commit: N1 reaches 4 of 5 voters and needs 3.",
+        "4,000 ms  Writes can commit: N1 reaches 3 of 5 voters and needs 3.",
+        "6,000 ms  Writes are blocked",
+    ];
+    assert_in_order(&report, &parts);
+    assert!(!report.contains("Failover"), "{report}");
+}
+
+#[test]
+fn an_app_that_has_tried_a_slow_leader_is_not_looking_for_it() {
+    for until in (5..10).map(|seconds| format!("{seconds}s")) {
+        let report = text(&format!(
+            "{{algorithm: raft, nodes: 3, first_leader: 1, app: true, until: {until},
+            script: [{{at: 2s, slow_disk: 2, time: [2s, 3s]}}, {{at: 4s, crash: 3}}]}}"
+        ));
+        let outage = row(&report, "App's outage").unwrap();
+        assert!(outage.contains("with writes stuck") && !outage.contains("find the leader"), "{outage}");
+    }
 }

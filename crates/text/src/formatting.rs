@@ -47,18 +47,18 @@ pub fn format_duration(duration: Micros) -> String {
 
 /// The number and the unit that `format_duration` prints.
 pub fn duration_parts(duration: Micros) -> (String, &'static str) {
-    let with_tenths = |unit: Micros| match duration % unit / (unit / 10) {
+    let with_tenths = |duration: Micros, unit: Micros| match duration % unit / (unit / 10) {
         0 => format_number(duration / unit),
         tenths => format!("{}{}{tenths}", format_number(duration / unit), decimal_separator()),
     };
     if (1..MILLISECOND).contains(&duration) {
         (duration.to_string(), "µs")
     } else if duration < 10 * MILLISECOND {
-        (with_tenths(MILLISECOND), "ms")
+        (with_tenths(duration, MILLISECOND), "ms")
     } else if duration < 10 * SECOND {
         (format_number(duration / MILLISECOND), "ms")
     } else {
-        (with_tenths(SECOND), "s")
+        (with_tenths(duration.saturating_add(SECOND / 20), SECOND), "s")
     }
 }
 

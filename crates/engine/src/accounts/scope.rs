@@ -38,9 +38,10 @@ pub struct WriteCost {
 }
 
 impl<'a> Accounts<'a> {
-    /// The first failover that began after `mark`.
+    /// The first failover that began after `mark`, and was more than a stall.
     pub fn failover_after(self, mark: Mark) -> Option<&'a Failover> {
-        self.failovers.get(self.failovers.partition_point(|other| other.began <= mark)).map(AsRef::as_ref)
+        let later = &self.failovers[self.failovers.partition_point(|other| other.began <= mark)..];
+        later.iter().map(AsRef::as_ref).find(|it| !it.is_stall)
     }
 
     /// The scope of a failover includes the stall that its winner begins with.

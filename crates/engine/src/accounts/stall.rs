@@ -2,14 +2,14 @@
 
 use super::Accounts;
 use super::blame::{Faults, absence};
-use super::failover::Failover;
+use super::failover::{Choice, Failover};
 use crate::sim::facts::{Missing, Period, Writability};
 use crate::sim::journal::Mark;
 use crate::sim::{CommitRule, NodeSet, ProcessId, Simulation};
 use std::sync::Arc;
 
 /// The part of a [write outage](crate::sim::facts::Facts::write_outages) in which a leader lacks something and no
-/// failover is under way. If that leader is then lost to the same faults, the failover replaces the stall.
+/// process has given up on it. If that leader is then lost to the same faults, the failover replaces the stall.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WriteStall {
     pub leader: ProcessId,
@@ -77,15 +77,23 @@ impl WriteStall {
         self.end.as_ref().map_or(self.lack_began, |end| end.mark)
     }
 
+    fn overlaps(&self, failover: &Failover) -> bool {
+        failover.ended.is_none_or(|ended| ended > self.began)
+            && self.end.as_ref().is_none_or(|end| end.mark > failover.began)
+    }
+
     fn begin(sim: &dyn Simulation, lack: Writability, last: &Failover) -> Option<WriteStall> {
         let leader = lack.leader.filter(|_| is_lack_of_leader(lack))?;
         let outage = sim.facts().write_outages().last()?;
         let began = Mark::now(sim);
+        if last.ended.is_none() && !(last.keeps_leader(sim) && outage.period.from == began.at) {
+            return None;
+        }
         let continues = last.ended.is_some_and(|ended| outage.period.from < ended.at || ended == began);
         Some(WriteStall {
             leader,
             began,
-            follows_failover: continues && last.previous.is_some(),
+            follows_failover: continues && last.previous.is_some() && !last.is_stall,
             faults: absence::faults(sim, leader, lack),
             lack,
             lack_began: began,
@@ -106,7 +114,7 @@ impl WriteStall {
         self.lack = lack;
     }
 
-    fn resume(&self, sim: &dyn Simulation, now: Writability) -> StallEnd {
+    fn resume(&self, sim: &dyn Simulation, now: Writability, failover: &Failover) -> StallEnd {
         let counted = match now.rule {
             CommitRule::Majority if self.lack.missing == Some(Missing::Majority) => sim.members().voters - now.absent,
             CommitRule::InSync { isr: nodes, .. } | CommitRule::Standbys(nodes) => nodes,
@@ -117,7 +125,11 @@ impl WriteStall {
         let (way, repairs) = if !returned.is_empty() {
             (WayOut::Returned(returned), absence::repairs(sim, self, returned))
         } else if action.is_empty() {
-            (WayOut::Dropped, action)
+            // Only a working service can drop a replica.
+            match failover.win.as_ref().filter(|_| self.overlaps(failover)).map(|win| &win.choice) {
+                Some(Choice::Recovered(repairs)) => (WayOut::Dropped, repairs.clone()),
+                _ => (WayOut::Dropped, action),
+            }
         } else {
             (WayOut::Reconfigured, action)
         };
@@ -130,28 +142,50 @@ fn is_lack_of_leader(lack: Writability) -> bool {
     lack.missing.is_some_and(|missing| missing != Missing::Leader) || matches!(lack.rule, CommitRule::Handover(_))
 }
 
-/// Begins, continues or ends a stall after a step. `failover` is the latest one.
-pub(super) fn follow(stalls: &mut Vec<Arc<WriteStall>>, sim: &dyn Simulation, failover: &Failover) {
+/// Decides after a step whether the latest `failover` or a stall tells what is happening.
+pub(super) fn follow(stalls: &mut Vec<Arc<WriteStall>>, sim: &dyn Simulation, failover: &mut Arc<Failover>) {
+    let keeps_leader = failover.keeps_leader(sim);
+    if !keeps_leader {
+        give_way(stalls, failover);
+    }
+    advance(stalls, sim, failover);
+    // While another node could still take over, the failover is the news.
+    let is_stall = keeps_leader
+        && (failover.ended.is_some() || !failover.stalls.is_empty())
+        && (failover.is_stall || stalls.last().is_some_and(|stall| stall.overlaps(failover)));
+    if is_stall != failover.is_stall {
+        Arc::make_mut(failover).is_stall = is_stall;
+    }
+}
+
+/// Removes the stalls that have become part of `failover`. One with an earlier cause of its own ends where that begins.
+fn give_way(stalls: &mut Vec<Arc<WriteStall>>, failover: &Failover) {
+    while let Some(stall) = stalls.last_mut().filter(|stall| stall.overlaps(failover)) {
+        if stall.began.at < failover.since.at && !failover.cause.faults.intersects(&stall.faults) {
+            let repairs = Faults::default();
+            let end = StallEnd { mark: failover.since, way: WayOut::Failover, repairs, then: stall.lack };
+            Arc::make_mut(stall).end = Some(end);
+            return;
+        }
+        stalls.pop();
+    }
+}
+
+/// Begins, continues or ends a stall.
+fn advance(stalls: &mut Vec<Arc<WriteStall>>, sim: &dyn Simulation, failover: &Failover) {
     let is_open = stalls.last().is_some_and(|stall| stall.end.is_none());
     if !is_open && sim.facts().write_outages().last().is_none_or(|it| it.period.until.is_some()) {
         return;
     }
     let Some(now) = sim.facts().writability() else { return };
     let Some(stall) = stalls.last_mut().filter(|_| is_open) else {
-        stalls.extend(failover.ended.and_then(|_| WriteStall::begin(sim, now, failover)).map(Arc::new));
+        stalls.extend(WriteStall::begin(sim, now, failover).map(Arc::new));
         return;
     };
-    if failover.ended.is_none_or(|ended| ended > stall.began) {
-        if failover.since.at <= stall.began.at || failover.cause.faults.intersects(&stall.faults) {
-            stalls.pop();
-        } else {
-            let end = StallEnd { mark: failover.since, way: WayOut::Failover, repairs: Faults::default(), then: now };
-            Arc::make_mut(stall).end = Some(end);
-        }
-    } else if now.can_commit() && stall.began.at == sim.now() {
+    if now.can_commit() && stall.began.at == sim.now() {
         stalls.pop();
     } else if now.can_commit() {
-        let end = stall.resume(sim, now);
+        let end = stall.resume(sim, now, failover);
         Arc::make_mut(stall).end = Some(end);
     } else if now != stall.lack && now.leader == Some(stall.leader) && is_lack_of_leader(now) {
         Arc::make_mut(stall).update(sim, now);
@@ -161,13 +195,16 @@ pub(super) fn follow(stalls: &mut Vec<Arc<WriteStall>>, sim: &dyn Simulation, fa
 impl<'a> Accounts<'a> {
     /// The stalls that have an account of their own, in order.
     pub fn stalls(self) -> impl DoubleEndedIterator<Item = &'a WriteStall> {
-        self.stalls.iter().map(Arc::as_ref).filter(|stall| !stall.follows_failover)
+        let open = self.latest_failover().filter(|it| it.ended.is_none() && !it.is_stall);
+        let is_own = move |stall: &&WriteStall| open.is_none_or(|it| stall.began.at < it.since.at);
+        self.stalls.iter().map(Arc::as_ref).filter(|stall| !stall.follows_failover).filter(is_own)
     }
 
     /// The latest stall, until a failover begins or another fault follows its end.
     pub fn current_stall(self) -> Option<&'a WriteStall> {
         let stall = self.stalls.last().filter(|stall| !stall.follows_failover)?;
-        let is_latest = self.latest_failover()?.ended.is_some_and(|ended| ended <= stall.began);
+        let failover = self.latest_failover()?;
+        let is_latest = failover.is_stall || failover.ended.is_some_and(|ended| ended <= stall.began);
         let is_news = stall.end.as_ref().is_none_or(|end| self.sim.facts().last_fault_at() <= end.mark.at);
         (is_latest && is_news).then_some(stall)
     }

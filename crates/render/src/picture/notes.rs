@@ -116,10 +116,10 @@ fn leader_notes(context: Context, process: ProcessId, node: &NodeModel, facts: &
     let has_quorum = reaches_quorum(context, facts);
     let is_replaced = facts.standing == Standing::ReplacedLeader;
     let explains = |layer| context.options.explains(layer);
+    let cannot_commit = || note(&[t!("stage-note-cannot-commit"), t!("stage-note-cannot-commit-short")]);
     if has_quorum == Some(false) && explains(StageLayer::Votes) {
         notes.extend((!is_replaced).then(|| note(&[t!("stage-tally-no-quorum")])));
-        let cannot_commit = note(&[t!("stage-note-cannot-commit"), t!("stage-note-cannot-commit-short")]);
-        notes.extend(explains(StageLayer::Log).then_some(cannot_commit));
+        notes.extend(explains(StageLayer::Log).then(cannot_commit));
     }
     let shows_tallies = context.shows(StageLayer::Votes) && context.layout.board.is_none();
     let joint = facts.tally.as_ref().filter(|tally| tally.joint_voters.is_some() && shows_tallies);
@@ -134,6 +134,7 @@ fn leader_notes(context: Context, process: ProcessId, node: &NodeModel, facts: &
         return notes;
     }
     let role = match (&state.service, &node.followers) {
+        _ if facts.lacks_replicas && explains(StageLayer::Log) && !context.options.hides_outcome => cannot_commit(),
         _ if node.replica.is_some() => note(&[t!("stage-note-holds-key"), t!("stage-note-holds-key-short")]),
         (Some(ServiceKind::Lease), _) => note(&[t!("stage-note-holds-lease"), t!("stage-note-holds-lease-short")]),
         (Some(ServiceKind::ZnodeQueue), _) => note(&[t!("stage-note-first-znode"), t!("stage-note-first-znode-short")]),

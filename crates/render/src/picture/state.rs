@@ -49,6 +49,8 @@ pub(super) struct NodeFacts {
     pub is_rival_writer: bool,
     /// `None` unless the node is a leader that needs a quorum.
     pub reaches_quorum: Option<bool>,
+    /// Whether it leads, but lacks the replicas or the standby that a commit needs.
+    pub lacks_replicas: bool,
     pub crashed_as_leader: bool,
     /// Whether the node's link to the store is cut, as (outbound, inbound).
     pub store_cut: (bool, bool),
@@ -262,6 +264,9 @@ fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection,
             && sim.facts().can_write(process),
         reaches_quorum: (sim.has_node_quorums() && sim.node(process).is_leader())
             .then(|| sim.node(process).reaches_quorum()),
+        lacks_replicas: sim.has_service()
+            && sim.node(process).is_leader()
+            && sim.facts().writability().is_some_and(|it| it.leader == Some(process) && !it.can_commit()),
         crashed_as_leader: is_down && sim.node(process).stopped_as_leader(),
         board: BoardFacts::new(sim, process, inspection),
         store_cut: (sim.network().is_cut(process, ProcessId::Store), sim.network().is_cut(ProcessId::Store, process)),

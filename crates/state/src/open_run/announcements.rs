@@ -41,7 +41,7 @@ impl OpenRun {
             let is_new = |row: &&Row| row.mark.is_some_and(|mark| mark.event >= since);
             return tell_stall(&self.words(), sim, stall).rows.iter().filter(is_new).map(Row::in_full).collect();
         }
-        let Some(failover) = sim.accounts().latest_failover() else { return Vec::new() };
+        let Some(failover) = sim.accounts().latest_failover().filter(|it| !it.is_stall) else { return Vec::new() };
         let is_new = |row: &&Row| row.mark.is_some_and(|mark| mark.max(failover.began).event >= since);
         let is_told = |row: &&Row| failover.is_eventful() || row.kind == RowKind::Win;
         tell(&self.words(), sim, failover).rows.iter().filter(is_new).filter(is_told).map(Row::in_full).collect()

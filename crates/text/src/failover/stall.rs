@@ -69,7 +69,7 @@ impl StallTeller<'_> {
             ),
             WayOut::Dropped => (
                 t!("stall-dropped", kind = kind(lack), nodes = format_node_set(lack.absent), leader),
-                self.describe_drop(end),
+                repairs.map(|repairs| t!("stall-after-repairs", repairs)).or_else(|| self.describe_drop(end)),
             ),
             WayOut::Reconfigured => {
                 (repairs.unwrap_or_default(), Some(sentence_case(&describe_margin(self.sim, end.then, false)) + "."))

@@ -106,6 +106,7 @@ fn find_failover(sim: &dyn Simulation, question: Question) -> Option<&Failover> 
         .failovers()
         .iter()
         .map(AsRef::as_ref)
+        .filter(|failover| !failover.is_stall)
         .rfind(answers)
         .or(sim.accounts().latest_failover().filter(|_| matches!(question, Question::Leader(_))))
 }

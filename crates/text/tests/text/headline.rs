@@ -85,7 +85,7 @@ fn leader_without_a_quorum_is_reported() {
     }
     let actual = raft_headline(sim.as_ref());
     assert_eq!(actual.title, format!("Leader {leader} can't commit"));
-    assert!(actual.details.contains("has 2 of 5 voters, and a leader needs 3"), "{}", actual.details);
+    assert!(actual.details.contains("reaches 2 of 5 voters and needs 3"), "{}", actual.details);
     sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
     sim.run_until(sim.now() + 2 * SECOND);
     let last = raft_headline(sim.as_ref());

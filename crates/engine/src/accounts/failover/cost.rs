@@ -72,6 +72,10 @@ impl Damage {
         Damage { store: sim.store().stats, ..Damage::default() }
     }
 
+    pub fn has_harm(&self) -> bool {
+        !self.lost_writes.is_empty() || self.corruption.is_some() || self.rejection.is_some()
+    }
+
     pub fn record_harm(&mut self, sim: &dyn Simulation, step: &Step) {
         if let Some(&write) = sim.kernel().harmful_write() {
             if write.outcome == WriteOutcome::Rejected {

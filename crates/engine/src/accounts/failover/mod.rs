@@ -58,6 +58,8 @@ pub struct Failover {
     /// The other nodes that won the same election, in an algorithm without quorums.
     pub other_winners: Vec<OtherWinner>,
     pub ended: Option<Mark>,
+    /// Whether it has amounted to a [stall](super::stall::WriteStall), whose account is told instead.
+    pub is_stall: bool,
     pub(super) damage: cost::Damage,
     /// The order of ZooKeeper's queue when it began.
     queue: Vec<ProcessId>,
@@ -199,6 +201,18 @@ impl Failover {
         self.win.as_ref().is_some_and(|win| matches!(win.choice, Choice::Recovered(_)))
     }
 
+    /// Whether the leader was only disconnected, no process has noticed, and no data was harmed.
+    pub(super) fn keeps_leader(&self, sim: &dyn Simulation) -> bool {
+        let stays = |leader| match self.winner() {
+            Some(winner) => winner == leader && self.is_recovery(),
+            None => sim.node(leader).is_leader() && sim.node(leader).is_working(),
+        };
+        matches!(self.cause.problem, Problem::NoQuorum { .. } | Problem::NoService)
+            && self.detection.is_none()
+            && !self.damage.has_harm()
+            && self.previous.is_some_and(stays)
+    }
+
     /// Whether it ended without a win, so that a late timeout can still reopen it.
     pub(super) fn has_survivor(&self) -> bool {
         self.win.as_ref().is_some_and(|win| win.is_survivor)
@@ -229,7 +243,7 @@ impl<'a> Accounts<'a> {
 
     /// The latest failover, until something else happens: a stall, a fault after its last consequence, or a new challenger.
     pub fn current_failover(self) -> Option<&'a Failover> {
-        let failover = self.latest_failover()?;
+        let failover = self.latest_failover().filter(|it| !it.is_stall)?;
         let Some(ended) = failover.ended else { return Some(failover) };
         if self.stalls().next_back().is_some_and(|stall| ended <= stall.began) {
             return None;

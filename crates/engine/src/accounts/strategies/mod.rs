@@ -108,7 +108,7 @@ impl<S: Strategy> Reader for FailoverReader<S> {
         if step.has_failover_note() {
             Arc::make_mut(&mut latest).damage.record_overwrites(step);
         }
-        stall::follow(&mut self.findings.stalls, sim, &latest);
+        stall::follow(&mut self.findings.stalls, sim, &mut latest);
         self.order = order.filter(|_| latest.ended != Some(Mark::now(sim)));
         self.skips = skips;
         let is_open = latest.ended.is_none();

@@ -34,9 +34,11 @@ impl PlayedFailovers {
         self.0.retain(|played| played.failover.ended.is_some_and(|mark| mark.event < event));
     }
 
-    /// The last failover that has been played, which may be in progress in `sim`. An uneventful first election is none.
+    /// The last failover that has been played, which may be in progress in `sim`. `None` if it was a stall, or an
+    /// uneventful first election.
     pub fn latest(&self, sim: &dyn Simulation) -> Option<PlayedFailover> {
         let open = sim.accounts().failovers().get(self.0.len()).map(|failover| PlayedFailover::new(sim, failover));
-        open.or_else(|| self.0.last().cloned()).filter(|played| played.failover.is_eventful())
+        open.or_else(|| self.0.last().cloned())
+            .filter(|played| played.failover.is_eventful() && !played.failover.is_stall)
     }
 }

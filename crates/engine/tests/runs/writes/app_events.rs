@@ -141,8 +141,10 @@ fn check_run(trial: &mut Trial) -> Vec<Verdict> {
     let mut sim = trial.scenario.open_with_history(10_000_000).unwrap();
     sim.run_until(trial.settled.now());
     let outages = sim.facts().app().unwrap().outages();
-    let first_leader = sim.facts().write_outages()[0].period.until.unwrap();
-    assert!(outages.iter().all(|it| it.period.from < first_leader), "a healthy run has {outages:?}");
+    // A rival can depose the very first leader.
+    let settled = sim.facts().write_outages().last().unwrap().period.until.unwrap();
+    assert!(settled < 5 * trial.timeout);
+    assert!(outages.iter().all(|it| it.period.from < settled), "a healthy run has {outages:?}");
     for (at, fault) in &trial.script {
         sim.run_until(*at);
         sim.inject(Initiator::Script, fault);

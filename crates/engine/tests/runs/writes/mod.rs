@@ -1,5 +1,6 @@
 //! What a fault costs in writes.
 
+mod accounts;
 mod app_events;
 mod database_requests;
 mod probes;

@@ -7,7 +7,7 @@ use conclave_engine::sim::{
 use conclave_test_support::scenario_run::open_document;
 use conclave_test_support::sweep;
 
-const CLUSTERS: [&str; 9] = [
+pub(super) const CLUSTERS: [&str; 9] = [
     "raft",
     "raft, settings: {preset: etcd}",
     "raft, network: {transport: tcp}",

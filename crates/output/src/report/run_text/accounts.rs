@@ -20,7 +20,8 @@ enum Entry<'a> {
 
 /// One section for each, in order. An uneventful first election gets one only if nothing else follows.
 pub(super) fn describe_accounts(words: &Words, sim: &dyn Simulation) -> Vec<String> {
-    let failovers = (0..).zip(sim.accounts().failovers()).map(|(number, it)| (it.began, Entry::Failover(number, it)));
+    let failovers = sim.accounts().failovers().iter().filter(|it| !it.is_stall);
+    let failovers = (0..).zip(failovers).map(|(number, it)| (it.began, Entry::Failover(number, it)));
     let stalls = (1..).zip(sim.accounts().stalls()).map(|(number, it)| (it.began, Entry::Stall(number, it)));
     let mut entries: Vec<_> = failovers.chain(stalls).collect();
     entries.sort_by_key(|&(began, _)| began);

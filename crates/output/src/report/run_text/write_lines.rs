@@ -1,34 +1,38 @@
-//! The lines of a run's timeline that say when writes were blocked, and when they resumed.
+//! The lines of a run's timeline that say when writes were blocked, when they resumed, and when their margin changed.
 
 use super::lines::Lines;
-use conclave_engine::sim::facts::Missing;
+use conclave_engine::sim::facts::{Missing, Writability};
 use conclave_engine::sim::{Micros, Simulation};
 use conclave_text::writes::describe_writability;
 
 #[derive(Default)]
 pub(super) struct WriteLines {
-    /// Whether the wait for the first leader is over.
-    has_started: bool,
-    /// What the latest line said was missing.
-    listed: Option<Missing>,
+    /// What the latest line said, or what held once the first leader was in place.
+    listed: Option<Writability>,
     /// The next line. It waits for the end of its instant, because a later step can still change it.
-    pending: Option<(Micros, Option<Missing>, String)>,
+    pending: Option<(Micros, Writability, String)>,
 }
 
 impl WriteLines {
     pub fn record(&mut self, sim: &dyn Simulation, at: Micros) {
-        let outage = sim.facts().write_outages().last().filter(|it| it.period.until.is_none());
-        let missing = outage.and_then(|it| it.stages.last()).map(|&(_, missing)| missing);
-        self.has_started |= missing.is_none() || sim.accounts().current_stall().is_some();
-        // The lines about elections already say when a blocked cluster has no leader.
-        let is_news = missing != self.listed && (self.listed.is_none() || missing != Some(Missing::Leader));
-        let text = (self.has_started && is_news).then(|| describe_writability(sim)).flatten();
-        self.pending = text.map(|text| (at, missing, text));
+        let Some(now) = sim.facts().writability() else { return };
+        let is_news = match self.listed {
+            // The lines about elections already say when a blocked cluster has no leader.
+            Some(listed) if now.missing != listed.missing => {
+                listed.can_commit() || now.missing != Some(Missing::Leader)
+            }
+            Some(listed) => now.can_commit() && (now.has, now.needs) != (listed.has, listed.needs),
+            None => {
+                self.listed = Some(now).filter(|it| it.can_commit());
+                sim.accounts().current_stall().is_some()
+            }
+        };
+        self.pending = is_news.then(|| describe_writability(sim)).flatten().map(|text| (at, now, text));
     }
 
     pub fn push_before(&mut self, time: Micros, lines: &mut Lines) {
-        if let Some((at, missing, text)) = self.pending.take_if(|(at, ..)| *at < time) {
-            self.listed = missing;
+        if let Some((at, fact, text)) = self.pending.take_if(|(at, ..)| *at < time) {
+            self.listed = Some(fact);
             lines.push(at, &text);
         }
     }

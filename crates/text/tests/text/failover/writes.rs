@@ -49,13 +49,42 @@ fn assert_stall(player: &Player, parts: &[&str]) {
 }
 
 #[test]
+fn a_leader_that_outlives_the_loss_of_its_majority_had_a_stall() {
+    for algorithm in ["raft", "paxos"] {
+        let cluster = format!("{algorithm}, nodes: 3, first_leader: 1");
+        let script = "at: 2s, crash: 2; at: 4s, crash: 3; at: 10s, restart: 2";
+        assert_stall(&play(&cluster, script, 5), &["crashed N2 and N3", "N1 reaches 1 of 3 voters and needs 2"]);
+        let ended = play(&cluster, script, 12);
+        assert_stall(&ended, &["N1 remained the leader", "N1 reached N2 again. The scenario restarted N2."]);
+        assert_eq!(ended.sim().accounts().current_failover(), None);
+    }
+}
+
+#[test]
+fn a_stall_grows_into_a_failover_when_the_leader_steps_down() {
+    let cluster = "raft, nodes: 3, first_leader: 1, settings: {preset: etcd}";
+    let script = "at: 4s, crash: 2; at: 4900ms, crash: 3";
+    assert_stall(&play(cluster, script, 5), &["crashed N2 and N3"]);
+    let later = play(cluster, script, 10);
+    assert_eq!(later.sim().accounts().stalls().count(), 0);
+    assert_tells(&later, &["crashed N2 and N3"]);
+}
+
+#[test]
+fn a_stall_while_the_controller_is_down_keeps_its_own_cause() {
+    let script = "at: 5s, crash: S1; at: 6s, crash: 2; at: 12s, restart: S1";
+    let parts = ["The scenario crashed N2.", "restarted the controller, which made that possible", "for 7,516 ms."];
+    assert_stall(&play("kafka, nodes: 3, settings: {min_insync: 2}", script, 15), &parts);
+}
+
+#[test]
 fn a_stall_says_what_would_end_it_and_then_what_did() {
     let script = "at: 5s, crash: 3; at: 20s, crash: 2; at: 40s, restart: 2";
     assert_stall(&play(KAFKA, script, 6), &["crashed N3", "N3 must fetch again, or be removed from the ISR."]);
     assert_stall(&play(KAFKA, script, 21), &["crashed N2", "A replica must return"]);
     let ended = play(KAFKA, script, 45);
-    assert_stall(&ended, &["below its minimum of 2", "N2 rejoined the ISR. The scenario restarted N2.", "for 20 s."]);
-    assert_eq!(story(&ended).story_title(), "Writes resumed after 20 s");
+    assert_stall(&ended, &["below its minimum of 2", "N2 rejoined the ISR. The scenario restarted N2.", "for 20.1 s."]);
+    assert_eq!(story(&ended).story_title(), "Writes resumed after 20.1 s");
 }
 
 #[test]
@@ -74,7 +103,7 @@ fn a_view_without_rows_says_that_the_isr_is_below_its_minimum() {
 fn a_failover_includes_the_stall_that_its_winner_begins_with() {
     let script = "at: 5s, crash: 3; at: 20s, crash: 1; at: 40s, restart: 3";
     assert_tells(&play(KAFKA, script, 35), &["N2 was appointed", "Writes have not resumed"]);
-    assert_tells(&play(KAFKA, script, 45), &["No write could commit for 22.1 s.", "N2 led but couldn't commit"]);
+    assert_tells(&play(KAFKA, script, 45), &["No write could commit for 22.2 s.", "N2 led but couldn't commit"]);
 }
 
 #[test]

@@ -104,7 +104,7 @@ pub(super) fn run_task(host: &mut dyn Host, ticket: u32) {
         Some(Task::Receive(attempt, answer)) => app.receive(host, attempt, answer),
         Some(Task::TimeOut(attempt)) => {
             begin_step(host.kernel_mut(), Note::AppTimedOut { request: attempt.request, node: attempt.node });
-            app.fail(host.kernel_mut(), attempt, Answer::Unknown);
+            app.fail(host, attempt, Answer::Unknown);
         }
         None => {}
     });
@@ -208,7 +208,7 @@ impl App {
         self.outages.record_attempt(kernel.now);
         let Some(node) = self.router.pick().filter(|_| kernel.is_up(ProcessId::Store)) else {
             begin_step(kernel, Note::AppUnrouted { request });
-            self.outages.record_failure(None, kernel.now);
+            self.outages.record_unrouted();
             return self.retry(kernel, request);
         };
         begin_step(kernel, Note::AppSent { request, node, attempt: self.state_mut(request).attempts.into() });
@@ -226,17 +226,18 @@ impl App {
         self.cancel(attempt.timeout);
         let Answer::Confirmed(_) = answer else {
             begin_step(kernel, Note::AppFailed { request, node, is_definite: !matches!(answer, Answer::Unknown) });
-            return self.fail(kernel, attempt, answer);
+            return self.fail(host, attempt, answer);
         };
         begin_step(kernel, Note::AppConfirmed { request, node });
         self.state_mut(request).finished_at = Some(kernel.now);
         self.outages.record_confirmation(host.sim(), &self.router, &attempt);
     }
 
-    fn fail(&mut self, kernel: &mut Kernel, attempt: Attempt, answer: Answer) {
+    fn fail(&mut self, host: &mut dyn Host, attempt: Attempt, answer: Answer) {
         let hint = if let Answer::Refused { hint } = answer { hint } else { None };
         self.state_mut(attempt.request).is_in_doubt |= matches!(answer, Answer::Unknown);
-        self.outages.record_failure(Some(attempt.node), attempt.sent_at);
+        self.outages.record_failure(host.sim(), &self.router, &attempt);
+        let kernel = host.kernel_mut();
         self.router.on_failure(kernel, attempt.node, attempt.sent_at, hint);
         self.retry(kernel, attempt.request);
     }

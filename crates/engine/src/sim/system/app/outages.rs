@@ -43,6 +43,8 @@ struct Gap {
     has_failure: bool,
     /// When the latest attempt that a node failed was sent, and to which node.
     last_failure: Option<(ProcessId, Micros)>,
+    /// A leader that has failed an attempt, and when the app first turned to it.
+    leader_tried: Option<(ProcessId, Micros)>,
 }
 
 impl Outages {
@@ -50,11 +52,22 @@ impl Outages {
         self.gap.get_or_insert(Gap { from: now, ..Gap::default() }).first_sent.get_or_insert(now);
     }
 
-    /// `node` is `None` if the app had no node to send the attempt to.
-    pub(super) fn record_failure(&mut self, node: Option<ProcessId>, sent_at: Micros) {
-        if let Some(gap) = self.gap.as_mut().filter(|gap| gap.first_sent.is_some_and(|first| first <= sent_at)) {
+    /// The app had no node to send its latest attempt to.
+    pub(super) fn record_unrouted(&mut self) {
+        if let Some(gap) = &mut self.gap {
             gap.has_failure = true;
-            gap.last_failure = node.map(|node| (node, sent_at)).or(gap.last_failure);
+        }
+    }
+
+    pub(super) fn record_failure(&mut self, sim: &dyn Simulation, router: &Router, attempt: &Attempt) {
+        let Attempt { node, sent_at, .. } = *attempt;
+        let Some(gap) = self.gap.as_mut().filter(|gap| gap.first_sent.is_some_and(|it| it <= sent_at)) else { return };
+        gap.has_failure = true;
+        gap.last_failure = Some((node, sent_at));
+        if sim.leader() == Some(node) {
+            let recovered = gap.recovered_at(sim);
+            let found = gap.found_at(router, node, recovered).min(sent_at);
+            gap.leader_tried = Some((node, found)).filter(|_| found >= recovered).or(gap.leader_tried);
         }
     }
 
@@ -62,9 +75,9 @@ impl Outages {
         let now = sim.now();
         if let Some(gap) = self.interrupted_gap(sim) {
             let recovered = gap.recovered_at(sim);
-            let found = router.target_since(attempt.node).clamp(recovered, now);
+            let found = gap.found_at(router, attempt.node, recovered);
             let last_failure = gap.last_failure.filter(|&(node, _)| node == attempt.node);
-            let resumed = found.max(last_failure.map_or(0, |(_, sent_at)| sent_at));
+            let resumed = found.max(router.target_since(attempt.node)).max(last_failure.map_or(0, |(_, at)| at));
             // An attempt that a working cluster takes far too long to answer is stalled.
             let asked = resumed.max(attempt.sent_at);
             let retry = if self.patience().is_some_and(|it| now - asked > it) { asked } else { now } - resumed;
@@ -82,7 +95,9 @@ impl Outages {
         let recovered = gap.recovered_at(sim);
         let leader = sim.leader().filter(|&leader| reaches(sim.kernel(), leader));
         let found = match leader {
-            Some(leader) if router.targets.contains(leader) => router.target_since(leader).max(recovered),
+            Some(leader) if router.targets.contains(leader) || gap.tried_at(leader, recovered).is_some() => {
+                gap.found_at(router, leader, recovered)
+            }
             Some(_) => sim.now(),
             None => recovered,
         };
@@ -114,6 +129,16 @@ impl Outages {
 }
 
 impl Gap {
+    /// When the app turned to `leader`, if that has failed an attempt since the cluster `recovered`.
+    fn tried_at(self, leader: ProcessId, recovered: Micros) -> Option<Micros> {
+        self.leader_tried.filter(|&(node, at)| node == leader && at >= recovered).map(|(_, at)| at)
+    }
+
+    /// When the app first turned to `leader` after the cluster had `recovered`. A failed attempt makes it try the others.
+    fn found_at(self, router: &Router, leader: ProcessId, recovered: Micros) -> Micros {
+        self.tried_at(leader, recovered).unwrap_or(router.target_since(leader).max(recovered))
+    }
+
     /// The times in this gap at which the cluster had no leader or couldn't commit. They may overlap.
     fn cluster_outages(self, sim: &dyn Simulation) -> impl Iterator<Item = Period> {
         let facts = sim.facts();
