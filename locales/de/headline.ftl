@@ -201,6 +201,7 @@ writes-status =
        *[false] Commits sind blockiert
     }: { $margin }.
 writes-status-unreachable = { $leader } könnte committen, ist aber von der App getrennt.
+writes-status-slow = Commits sind möglich, warten aber auf eine langsame Platte oder Verbindung bei { $nodes }.
 writes-margin-leaderless =
     { $database ->
         [true] kein Knoten arbeitet als Primary
@@ -224,16 +225,19 @@ writes-margin-replica =
        *[false] { $leader } wartet auf { $nodes } in der ISR
     }
 writes-margin-isr =
+    { $has ->
+        [one] ein Replikat ist in der ISR
+        [2] jeder Write braucht beide Replikate der ISR
+       *[other] jeder Write braucht alle { $has } Replikate der ISR
+    }, das Minimum ist { $needs }
+writes-margin-short-isr =
     die ISR { $past ->
         [true] hatte
        *[false] hat
     } { $has ->
         [one] ein Replikat
        *[other] { $has } Replikate
-    }{ $is_short ->
-        [true] , weniger als das Minimum von { $needs }
-       *[false] { " " }und braucht { $needs }
-    }
+    }, weniger als das Minimum von { $needs }
 writes-margin-no-standby =
     { $past ->
         [true] { $leader } wartete auf seinen Standby { $nodes }

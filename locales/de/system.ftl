@@ -213,6 +213,7 @@ system-phase =
         [stalled] { $time } mit hängenden Writes
         [primary] { $time } ohne Primary
         [leader] { $time } ohne arbeitenden Leader
+        [majority] { $time } ohne Mehrheit
         [checks] { $time } für Health Checks
         [metadata] { $time } für neue Metadaten
         [search] { $time } für die Leader-Suche
@@ -223,6 +224,7 @@ system-phase-short =
         [stalled] { $time } Stau
         [primary] { $time } ohne Primary
         [leader] { $time } ohne Leader
+        [majority] { $time } ohne Mehrheit
         [checks] { $time } Proxy
         [metadata] { $time } Metadaten
         [search] { $time } Suche

@@ -207,6 +207,7 @@ writes-status =
        *[false] Writes are blocked
     }: { $margin }.
 writes-status-unreachable = { $leader } could commit writes, but it is cut off from the app.
+writes-status-slow = Writes can commit, but must wait for a slow disk or link at { $nodes }.
 writes-margin-leaderless =
     { $database ->
         [true] no node is working as the primary
@@ -230,16 +231,19 @@ writes-margin-replica =
        *[false] { $leader } is waiting for { $nodes } in the ISR
     }
 writes-margin-isr =
+    { $has ->
+        [one] one replica is in sync
+        [2] each write needs both in-sync replicas
+       *[other] each write needs all { $has } in-sync replicas
+    }, and the minimum is { $needs }
+writes-margin-short-isr =
     the ISR { $past ->
         [true] had
        *[false] has
     } { $has ->
         [one] one replica
        *[other] { $has } replicas
-    }{ $is_short ->
-        [true] , below its minimum of { $needs }
-       *[false] { " " }and needs { $needs }
-    }
+    }, below its minimum of { $needs }
 writes-margin-no-standby =
     { $past ->
         [true] { $leader } waited for its standby, { $nodes }

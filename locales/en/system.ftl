@@ -213,6 +213,7 @@ system-phase =
         [stalled] { $time } with writes stuck
         [primary] { $time } without a primary
         [leader] { $time } without a working leader
+        [majority] { $time } without a majority
         [checks] { $time } for health checks
         [metadata] { $time } to refresh metadata
         [search] { $time } to find the leader
@@ -223,6 +224,7 @@ system-phase-short =
         [stalled] { $time } stuck
         [primary] { $time } no primary
         [leader] { $time } no leader
+        [majority] { $time } no majority
         [checks] { $time } rerouting
         [metadata] { $time } metadata
         [search] { $time } search

@@ -44,7 +44,7 @@ fn a_stall_has_its_own_account_and_is_an_outage_for_the_app() {
     let parts = [
         "Unavailable:",
         "9,026 ms from 10,000 to 19,026 ms (waiting for an in-sync replica)",
-        "Writes can commit: the ISR has 2 replicas and needs 2.",
+        "Writes can commit: each write needs both in-sync replicas, and the minimum is 2.",
         "Stall 1, 10,000 to 19,026 ms: Writes resumed after 9,026 ms",
         "The scenario crashed N3.",
         "N1 waited for N3 in the ISR.",
@@ -180,4 +180,36 @@ fn an_app_that_has_tried_a_slow_leader_is_not_looking_for_it() {
         let outage = row(&report, "App's outage").unwrap();
         assert!(outage.contains("with writes stuck") && !outage.contains("find the leader"), "{outage}");
     }
+}
+
+#[test]
+fn a_slow_disk_that_every_commit_needs_is_named_until_its_backlog_is_written() {
+    let report = text(
+        "{algorithm: zab, first_leader: 5, settings: {preset: zookeeper}, app: true, until: 27s, script: [
+        {at: 5s, crash: 1}, {at: 6s, slow_disk: 3, time: [3s, 4s]}, {at: 10s, crash: 2}, {at: 18s, slow_disk: 3}]}",
+    );
+    let slow = "10,000 ms  Writes can commit, but must wait for a slow disk or link at N3.";
+    assert_in_order(&report, &["5,000 ms  Writes can commit: N5 reaches 4", slow, "Writes can commit: N5 reaches 3"]);
+    assert_eq!(report.matches(" ms  Writes").count(), 3, "{report}");
+    assert!(!report.contains("18,000 ms  Writes") && !report.contains("find the leader"), "{report}");
+}
+
+#[test]
+fn a_stale_leaders_step_down_belongs_to_the_failover_that_replaced_it() {
+    let report = text(
+        "{algorithm: raft, first_leader: 1, app: true, until: 15s,
+        script: [{at: 3s, partition: [[1, 2], [3, 4, 5]]}, {at: 6s, crash: 5}, {at: 9s, heal: true}]}",
+    );
+    assert_in_order(&report, &["without a majority", "Failover 1", "were overwritten", "N1 stepped down", "Stall 1"]);
+    assert!(!report.contains("Failover 2"), "{report}");
+}
+
+#[test]
+fn an_invoice_that_waits_behind_a_backlog_is_late_because_of_the_failover() {
+    let report = text(
+        "{algorithm: raft, nodes: 3, first_leader: 1, work: {job: invoices, pace: 1s, takes: 100ms}, until: 25s,
+        script: [{at: 5s, crash: 3}, {at: 9228ms, pause: 1}, {at: 14s, restart: 3}]}",
+    );
+    let total = row(&report, "Late invoices").unwrap();
+    assert!(row(&report, "What it cost").unwrap().contains(&format!("{total} invoices were late.")), "{report}");
 }

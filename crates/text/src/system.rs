@@ -42,7 +42,7 @@ pub(crate) fn cost(sim: &dyn Simulation, scope: Scope, failover: Option<&Failove
 
 fn describe_cost(sim: &dyn Simulation, scope: Scope, failover: Option<&Failover>) -> SystemCost {
     let Some(app) = sim.facts().app() else {
-        let count = sim.facts().late_invoices().into_iter().filter(|&wait| scope.owns(wait)).count();
+        let count = sim.accounts().late_invoices(scope);
         return SystemCost {
             damage: failover.and_then(|failover| describe_double_charges(sim, failover)),
             delays: Vec::from_iter((count > 0).then(|| t!("system-cost-late", count))),
@@ -103,6 +103,7 @@ pub fn describe_app_outage(routing: Routing, outage: AppOutage) -> [String; 2] {
     let (leaderless, discovery) = match routing {
         Routing::Proxy => ("primary", "checks"),
         Routing::Metadata => ("leader", "metadata"),
+        Routing::Redirects if outage.lacked_majority => ("majority", "search"),
         Routing::Redirects => ("leader", "search"),
     };
     let phases = [

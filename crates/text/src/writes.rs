@@ -10,8 +10,10 @@ use conclave_engine::sim::{CommitRule, ProcessId, Simulation};
 pub fn describe_writability(sim: &dyn Simulation) -> Option<String> {
     let now = sim.facts().writability()?;
     let is_cut_off = |leader| sim.facts().app().is_some() && sim.network().is_cut(leader, ProcessId::Store);
+    let slow = sim.facts().slow_acknowledgers(now);
     Some(match now.leader.filter(|&leader| now.can_commit() && is_cut_off(leader)) {
         Some(leader) => t!("writes-status-unreachable", leader),
+        None if !slow.is_empty() => t!("writes-status-slow", nodes = format_node_set(slow)),
         None => t!("writes-status", can_commit = now.can_commit(), margin = describe_margin(sim, now, false)),
     })
 }
@@ -32,7 +34,8 @@ pub fn describe_margin(sim: &dyn Simulation, fact: Writability, past: bool) -> S
         (_, Some(Missing::Leader)) => t!("writes-margin-new-leader", leader),
         (CommitRule::Majority, _) => t!("writes-margin-majority", past, leader, has, needs, total),
         (CommitRule::InSync { .. }, Some(Missing::InSyncReplica)) => t!("writes-margin-replica", past, leader, nodes),
-        (CommitRule::InSync { .. }, _) => t!("writes-margin-isr", past, has, needs, is_short = has < needs),
+        (CommitRule::InSync { .. }, Some(_)) => t!("writes-margin-short-isr", past, has, needs),
+        (CommitRule::InSync { .. }, None) => t!("writes-margin-isr", has, needs),
         (CommitRule::Standbys(_), Some(_)) => t!("writes-margin-no-standby", past, leader, nodes),
         (CommitRule::Standbys(standbys), None) => t!("writes-margin-standby", nodes = format_node_set(standbys)),
         (CommitRule::Alone, _) => t!("writes-margin-alone", leader),

@@ -72,6 +72,18 @@ impl<'a> Accounts<'a> {
         }
     }
 
+    /// The invoices that this scope made late, including those that came due while its backlog was being sent.
+    pub fn late_invoices(self, scope: Scope) -> usize {
+        let mut backlog_end = 0;
+        let is_own = |wait: &Period| {
+            let end = wait.until.unwrap_or(Micros::MAX);
+            let is_own = scope.owns(*wait) || wait.from < backlog_end && end <= scope.next;
+            backlog_end = if is_own { end } else { 0 };
+            is_own
+        };
+        self.sim.facts().late_invoices().into_iter().filter(is_own).count()
+    }
+
     /// The scheduler's runs that were missed in this scope.
     pub fn missed_runs(self, scope: Scope) -> u64 {
         self.sim.facts().missed_run_gaps().filter(|gap| scope.owns(gap.period)).map(|gap| gap.count).sum()

@@ -149,10 +149,12 @@ pub(super) fn follow(stalls: &mut Vec<Arc<WriteStall>>, sim: &dyn Simulation, fa
         give_way(stalls, failover);
     }
     advance(stalls, sim, failover);
-    // While another node could still take over, the failover is the news.
-    let is_stall = keeps_leader
-        && (failover.ended.is_some() || !failover.stalls.is_empty())
-        && (failover.is_stall || stalls.last().is_some_and(|stall| stall.overlaps(failover)));
+    // While another node could still take over, the failover is the news, unless a later fault has blocked the writes.
+    let is_news = |stall: &Arc<WriteStall>| {
+        stall.overlaps(failover)
+            && (failover.ended.is_some() || !failover.stalls.is_empty() || stall.began.at > failover.began.at)
+    };
+    let is_stall = keeps_leader && (failover.is_stall || stalls.last().is_some_and(is_news));
     if is_stall != failover.is_stall {
         Arc::make_mut(failover).is_stall = is_stall;
     }
@@ -200,13 +202,17 @@ impl<'a> Accounts<'a> {
         self.stalls.iter().map(Arc::as_ref).filter(|stall| !stall.follows_failover).filter(is_own)
     }
 
-    /// The latest stall, until a failover begins or another fault follows its end.
-    pub fn current_stall(self) -> Option<&'a WriteStall> {
+    /// The latest stall, until a failover begins.
+    pub fn latest_stall(self) -> Option<&'a WriteStall> {
         let stall = self.stalls.last().filter(|stall| !stall.follows_failover)?;
         let failover = self.latest_failover()?;
-        let is_latest = failover.is_stall || failover.ended.is_some_and(|ended| ended <= stall.began);
-        let is_news = stall.end.as_ref().is_none_or(|end| self.sim.facts().last_fault_at() <= end.mark.at);
-        (is_latest && is_news).then_some(stall)
+        (failover.is_stall || failover.ended.is_some_and(|ended| ended <= stall.began)).then_some(stall)
+    }
+
+    /// The latest stall, until a failover begins or another fault follows its end.
+    pub fn current_stall(self) -> Option<&'a WriteStall> {
+        let last_fault = self.sim.facts().last_fault_at();
+        self.latest_stall().filter(|stall| stall.end.as_ref().is_none_or(|end| last_fault <= end.mark.at))
     }
 
     /// The latest step that added a part to a failover or a stall, or that let writes resume.

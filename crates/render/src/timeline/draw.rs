@@ -4,7 +4,7 @@ use super::display_list::{Color, DisplayList, Paint, PathBuilder, Text};
 use super::lane_source::LaneSource;
 use super::layout::{Lane, TimelineLayout};
 use super::phases::draw_phases;
-use super::row_numbers::{number_failover, number_stall};
+use super::row_numbers::{note_scale, number_failover, number_stall};
 use super::{lanes, markers, messages, write_outages};
 use crate::anchor::Anchor;
 use crate::model::motion::is_between_steps;
@@ -121,6 +121,8 @@ pub fn draw_numbered_overview(scene: &TimelineScene<'_>) -> DisplayList {
             scene.index.failovers.latest(scene.sim).filter(|played| played.failover.began == told.began)
     {
         number_failover(scene, &played.failover, &mut list);
+    } else if scene.sim.accounts().latest_stall().is_some() {
+        note_scale(scene, &mut list);
     }
     list
 }

@@ -32,6 +32,11 @@ pub(super) fn number_stall(scene: &TimelineScene<'_>, stall: &WriteStall, list: 
     draw_numbers(scene, marks, stall.end.is_some(), list);
 }
 
+/// Says that the timeline isn't to scale, once the rows of a stall are gone.
+pub(super) fn note_scale(scene: &TimelineScene<'_>, list: &mut DisplayList) {
+    draw_numbers(scene, [None; 4], true, list);
+}
+
 fn draw_numbers(scene: &TimelineScene<'_>, marks: [Option<Mark>; 4], has_ended: bool, list: &mut DisplayList) {
     let layout = scene.layout;
     if layout.width < MIN_TRACK_REM * layout.rem {

@@ -69,7 +69,7 @@ pub fn explain(words: &Words, sim: &dyn Simulation, question: Question) -> Expla
         Question::Invariant(index) => explainer.explain_invariant(index),
     }
     let summary = explainer.summarize();
-    let mut sections = match sim.accounts().current_stall().filter(|_| question == Question::Failover) {
+    let mut sections = match sim.accounts().latest_stall().filter(|_| question == Question::Failover) {
         Some(stall) => stall_sections(words, sim, stall),
         None => find_failover(sim, question).map(|failover| sections(words, sim, failover)).unwrap_or_default(),
     };
@@ -125,7 +125,7 @@ pub fn question_text(words: &Words, sim: &dyn Simulation, question: Question) ->
             Some((_, value)) => return t!("why-question-value-chosen", value),
             None => t!("why-question-no-value").into(),
         },
-        Question::Failover if let Some(stall) = sim.accounts().current_stall() => {
+        Question::Failover if let Some(stall) = sim.accounts().latest_stall() => {
             t!("why-question-stall", past = stall.end.is_some())
         }
         Question::Failover => match sim.accounts().latest_failover().and_then(Failover::winner) {

@@ -106,7 +106,9 @@ impl<S: Strategy> Reader for FailoverReader<S> {
             Arc::make_mut(&mut latest).damage.record_harm(sim, step);
         }
         if step.has_failover_note() {
-            Arc::make_mut(&mut latest).damage.record_overwrites(step);
+            // Only a change of leader overwrites entries.
+            let earlier = self.findings.failovers.iter_mut().rfind(|it| !it.is_stall).filter(|_| latest.is_stall);
+            Arc::make_mut(earlier.unwrap_or(&mut latest)).damage.record_overwrites(step);
         }
         stall::follow(&mut self.findings.stalls, sim, &mut latest);
         self.order = order.filter(|_| latest.ended != Some(Mark::now(sim)));

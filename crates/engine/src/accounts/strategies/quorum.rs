@@ -5,7 +5,7 @@ use crate::accounts::Moment;
 use crate::accounts::blame::quorum::{deposed, deposes_alone, follows, reconfiguration, removal};
 use crate::accounts::blame::{Faults, head_start, orders, revise, tenure_start};
 use crate::accounts::failover::{Failover, Obstacle, Problem, Win};
-use crate::sim::journal::Mark;
+use crate::sim::journal::{Detection, Mark, Means};
 use crate::sim::{Members, ProcessId, Role, Simulation};
 use std::sync::Arc;
 
@@ -73,11 +73,12 @@ impl Strategy for Quorum {
             return None;
         }
         let is_blocked = failover.current_stall().is_some();
-        failover.notice_first(
-            sim,
-            now.detection.filter(|it| is_blocked || sim.facts().takes_part(it.process)),
-            now.winner,
-        );
+        // A leader that an earlier failover replaced reacts to that one.
+        let is_stale = |it: &Detection| {
+            matches!(it.means, Means::SteppedDown(_)) && failover.previous.is_some_and(|leader| leader != it.process)
+        };
+        let detection = now.detection.filter(|it| !is_stale(it) && (is_blocked || sim.facts().takes_part(it.process)));
+        failover.notice_first(sim, detection, now.winner);
         head_start(now, failover, |now, leader, it| {
             let has_peers = now
                 .sim

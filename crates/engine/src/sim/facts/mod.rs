@@ -44,6 +44,7 @@ mod loss_detector;
 mod periods;
 mod reach;
 mod recorded;
+mod slow_commits;
 mod standing;
 mod step;
 mod step_downs;

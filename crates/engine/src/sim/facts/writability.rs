@@ -59,7 +59,12 @@ impl Writability {
     }
 
     /// Applies the `rule` of `leader`, whose writes these nodes would acknowledge.
-    fn judge(sim: &dyn Simulation, leader: ProcessId, rule: CommitRule, acknowledgers: NodeSet) -> Writability {
+    pub(super) fn judge(
+        sim: &dyn Simulation,
+        leader: ProcessId,
+        rule: CommitRule,
+        acknowledgers: NodeSet,
+    ) -> Writability {
         let (missing, has, needs, absent) = match rule {
             CommitRule::Majority => {
                 let members = sim.members_of(leader);

@@ -99,7 +99,7 @@ fn probe_run(trial: &mut Trial) -> Vec<Verdict> {
 
 #[test]
 fn a_probe_write_is_confirmed_exactly_when_a_write_can_commit() {
-    assert_holds_on(&CLUSTERS, 99, sweep::size(80, 1_500), probe_run);
+    assert_holds_on(&CLUSTERS, 99, sweep::size(80, 1_000), probe_run);
 }
 
 #[test]

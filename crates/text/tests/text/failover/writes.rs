@@ -22,7 +22,7 @@ fn the_margin_follows_each_algorithms_own_rule() {
         ("raft, first_leader: 1", "at: 1s, crash: 3", 2, "can commit: N1 reaches 4 of 5 voters and needs 3."),
         ("paxos, first_leader: 1", crashes, 2, "are blocked: N1 reaches 2 of 5 voters and needs 3."),
         ("zab", crashes, 60, "are blocked: at most 2 of 5 voters can reach each other, and a majority is 3."),
-        (KAFKA, "", 5, "can commit: the ISR has 3 replicas and needs 2."),
+        (KAFKA, "", 5, "can commit: each write needs all 3 in-sync replicas, and the minimum is 2."),
         (
             KAFKA,
             crashes.trim_end_matches("; at: 1s, crash: 4"),
@@ -75,6 +75,12 @@ fn a_stall_while_the_controller_is_down_keeps_its_own_cause() {
     let script = "at: 5s, crash: S1; at: 6s, crash: 2; at: 12s, restart: S1";
     let parts = ["The scenario crashed N2.", "restarted the controller, which made that possible", "for 7,516 ms."];
     assert_stall(&play("kafka, nodes: 3, settings: {min_insync: 2}", script, 15), &parts);
+}
+
+#[test]
+fn a_stall_is_told_while_the_leader_cannot_hear_the_controller() {
+    let script = "at: 5s, cut: {from: S1, to: 1, one_way: true}; at: 7s, crash: 2";
+    assert_stall(&play("kafka, nodes: 3", script, 30), &["The scenario crashed N2.", "N1 is waiting for N2"]);
 }
 
 #[test]

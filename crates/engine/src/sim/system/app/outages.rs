@@ -2,7 +2,7 @@
 
 use super::Attempt;
 use super::router::{Router, reaches};
-use crate::sim::facts::Period;
+use crate::sim::facts::{Missing, Period};
 use crate::sim::{MILLISECOND, Micros, ProcessId, Simulation};
 use std::collections::VecDeque;
 
@@ -21,6 +21,8 @@ pub struct AppOutage {
     pub stalled: Micros,
     /// The cluster's own [outage](crate::sim::facts::Facts::outages).
     pub leaderless: Micros,
+    /// Whether a majority was all that the cluster lacked in that time.
+    pub lacked_majority: bool,
     /// The cluster worked again, but the app or its proxy didn't know the leader yet.
     pub discovery: Micros,
     /// The cluster worked, and the app waited to send its next attempt or for that attempt's response.
@@ -64,10 +66,10 @@ impl Outages {
         let Some(gap) = self.gap.as_mut().filter(|gap| gap.first_sent.is_some_and(|it| it <= sent_at)) else { return };
         gap.has_failure = true;
         gap.last_failure = Some((node, sent_at));
-        if sim.leader() == Some(node) {
-            let recovered = gap.recovered_at(sim);
-            let found = gap.found_at(router, node, recovered).min(sent_at);
-            gap.leader_tried = Some((node, found)).filter(|_| found >= recovered).or(gap.leader_tried);
+        if sim.leader() == Some(node) && reaches(sim.kernel(), node) {
+            let restored = gap.restored_at(sim).unwrap_or(0);
+            let found = gap.tried_at(sim).unwrap_or(router.target_since(node).max(restored)).min(sent_at);
+            gap.leader_tried = Some((node, found)).filter(|_| found >= restored).or(gap.leader_tried);
         }
     }
 
@@ -75,7 +77,7 @@ impl Outages {
         let now = sim.now();
         if let Some(gap) = self.interrupted_gap(sim) {
             let recovered = gap.recovered_at(sim);
-            let found = gap.found_at(router, attempt.node, recovered);
+            let found = gap.tried_at(sim).unwrap_or(router.target_since(attempt.node)).clamp(recovered, now);
             let last_failure = gap.last_failure.filter(|&(node, _)| node == attempt.node);
             let resumed = found.max(router.target_since(attempt.node)).max(last_failure.map_or(0, |(_, at)| at));
             // An attempt that a working cluster takes far too long to answer is stalled.
@@ -95,9 +97,8 @@ impl Outages {
         let recovered = gap.recovered_at(sim);
         let leader = sim.leader().filter(|&leader| reaches(sim.kernel(), leader));
         let found = match leader {
-            Some(leader) if router.targets.contains(leader) || gap.tried_at(leader, recovered).is_some() => {
-                gap.found_at(router, leader, recovered)
-            }
+            Some(_) if let Some(at) = gap.tried_at(sim) => at.max(recovered),
+            Some(leader) if router.targets.contains(leader) => router.target_since(leader).max(recovered),
             Some(_) => sim.now(),
             None => recovered,
         };
@@ -129,14 +130,11 @@ impl Outages {
 }
 
 impl Gap {
-    /// When the app turned to `leader`, if that has failed an attempt since the cluster `recovered`.
-    fn tried_at(self, leader: ProcessId, recovered: Micros) -> Option<Micros> {
-        self.leader_tried.filter(|&(node, at)| node == leader && at >= recovered).map(|(_, at)| at)
-    }
-
-    /// When the app first turned to `leader` after the cluster had `recovered`. A failed attempt makes it try the others.
-    fn found_at(self, router: &Router, leader: ProcessId, recovered: Micros) -> Micros {
-        self.tried_at(leader, recovered).unwrap_or(router.target_since(leader).max(recovered))
+    /// When the app first turned to the working leader, if that has failed an attempt. The app then tries the other nodes,
+    /// although it had found the right one.
+    fn tried_at(self, sim: &dyn Simulation) -> Option<Micros> {
+        let (node, at) = self.leader_tried?;
+        (sim.leader() == Some(node) && self.restored_at(sim) <= Some(at)).then_some(at)
     }
 
     /// The times in this gap at which the cluster had no leader or couldn't commit. They may overlap.
@@ -153,13 +151,16 @@ impl Gap {
         starts.min().unwrap_or(self.from).max(self.from)
     }
 
-    /// Since when the cluster has worked under its present leader, or now if it doesn't.
-    fn recovered_at(self, sim: &dyn Simulation) -> Micros {
-        let facts = sim.facts();
+    /// Since when the cluster has worked under its present leader, or now if it doesn't. `None` if it did throughout.
+    fn restored_at(self, sim: &dyn Simulation) -> Option<Micros> {
         let ends = self.cluster_outages(sim).map(|it| it.until.unwrap_or(sim.now()));
-        let elected = facts.tenures().last().map(|tenure| tenure.from).filter(|&at| at > self.from);
-        // If the cluster worked throughout, only a repair can have helped.
-        ends.chain(elected).max().unwrap_or(facts.last_fault_at()).max(self.idle_until(sim))
+        let elected = sim.facts().tenures().last().map(|tenure| tenure.from).filter(|&at| at > self.from);
+        ends.chain(elected).max()
+    }
+
+    /// If the cluster worked throughout, only a repair can have helped.
+    fn recovered_at(self, sim: &dyn Simulation) -> Micros {
+        self.restored_at(sim).unwrap_or(sim.facts().last_fault_at()).max(self.idle_until(sim))
     }
 
     fn divide(self, sim: &dyn Simulation, until: Option<Micros>, discovery: Micros, retry: Micros) -> AppOutage {
@@ -167,6 +168,9 @@ impl Gap {
         let leaderless = sim.facts().outage_periods().total_between(self.from, sim.now());
         let retry = retry + self.idle_until(sim) - self.from;
         let stalled = period.length(sim.now()) - leaderless - discovery - retry;
-        AppOutage { period, stalled, leaderless, discovery, retry }
+        let blocked = sim.facts().write_outages_during(self.from, sim.now());
+        let lacked_majority =
+            !blocked.is_empty() && blocked.iter().flat_map(|it| &it.stages).all(|&(_, it)| it == Missing::Majority);
+        AppOutage { period, stalled, leaderless, lacked_majority, discovery, retry }
     }
 }

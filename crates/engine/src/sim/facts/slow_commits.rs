@@ -1,0 +1,33 @@
+//! Which slow disks and links a commit has to wait for.
+
+use super::{Facts, Writability};
+use crate::sim::journal::Effect;
+use crate::sim::{MILLISECOND, Micros, NodeSet, ProcessId};
+
+/// A disk or link is slow if a fault makes it take longer than this.
+const SLOW: Micros = 100 * MILLISECOND;
+
+impl Facts<'_> {
+    /// The nodes with a slow disk or a slow link to the leader, if a write can commit but not without them.
+    pub fn slow_acknowledgers(self, fact: Writability) -> NodeSet {
+        let leader = fact.leader.filter(|_| fact.can_commit());
+        let Some((leader, path)) = leader.and_then(|it| Some((it, self.sim.write_path(it)?))) else {
+            return NodeSet::default();
+        };
+        let slow: NodeSet = path.acknowledgers.nodes().filter(|&node| self.is_slow(leader, node)).collect();
+        let without = Writability::judge(self.sim, leader, path.rule, path.acknowledgers - slow);
+        if without.can_commit() { NodeSet::default() } else { slow & without.absent }
+    }
+
+    fn is_slow(self, leader: ProcessId, node: ProcessId) -> bool {
+        let runtime = &self.kernel.runtimes[self.kernel.topology.slot(node)];
+        // A database's own disk isn't simulated.
+        let has_slow_disk = self.sim.replication().is_none()
+            && (runtime.disk.latency.is_some_and(|(least, _)| least > SLOW)
+                || runtime.disk_free_at > self.sim.now() + SLOW);
+        let mut impairments =
+            [(leader, node), (node, leader)].into_iter().flat_map(|(a, b)| self.sim.journal().impairments(a, b));
+        has_slow_disk
+            || impairments.any(|it| it.effect == Effect::Delayed && it.delay > SLOW && it.until > self.sim.now())
+    }
+}
