@@ -143,7 +143,7 @@ fn check_run(trial: &mut Trial) -> Vec<Verdict> {
     let outages = sim.facts().app().unwrap().outages();
     // A rival can depose the very first leader.
     let settled = sim.facts().write_outages().last().unwrap().period.until.unwrap();
-    assert!(settled < 5 * trial.timeout);
+    assert!(settled < sim.facts().tenures().last().unwrap().from + trial.timeout);
     assert!(outages.iter().all(|it| it.period.from < settled), "a healthy run has {outages:?}");
     for (at, fault) in &trial.script {
         sim.run_until(*at);
