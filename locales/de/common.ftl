@@ -189,7 +189,7 @@ common-action-hold = { $span } gewartet
 common-action-expire = den Timer von { $who } ablaufen lassen
 common-action-flush = { $who } das Schreiben auf die Festplatte abschließen lassen
 common-action-drift = für { $who } die Uhr verstellt ({ $drift })
-common-action-slow_disk = für { $who } die Disk-Latenz geändert: { $disk }
+common-action-slow_disk = für { $who } die Disk-Latenz geändert ({ $disk })
 common-action-request = eine Schreibanfrage für „{ $value }“ an { $who } gesendet
 common-action-requests =
     { $times ->

@@ -211,6 +211,7 @@ system-charges =
 system-phase =
     { $phase ->
         [stalled] { $time } mit hängenden Writes
+        [slow] { $time } Warten auf eine langsame Platte oder Verbindung
         [primary] { $time } ohne Primary
         [leader] { $time } ohne arbeitenden Leader
         [majority] { $time } ohne Mehrheit
@@ -222,6 +223,7 @@ system-phase =
 system-phase-short =
     { $phase ->
         [stalled] { $time } Stau
+        [slow] { $time } zu langsam
         [primary] { $time } ohne Primary
         [leader] { $time } ohne Leader
         [majority] { $time } ohne Mehrheit

@@ -206,7 +206,7 @@ common-action-hold = waited for { $span }
 common-action-expire = made the timer of { $who } expire
 common-action-flush = let { $who } finish writing to disk
 common-action-drift = set the clock on { $who } to run { $drift }
-common-action-slow_disk = changed the disk latency on { $who }: { $disk }
+common-action-slow_disk = changed the disk latency on { $who } ({ $disk })
 common-action-request = asked { $who } to write "{ $value }"
 common-action-requests =
     { $times ->

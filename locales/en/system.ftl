@@ -211,6 +211,7 @@ system-charges =
 system-phase =
     { $phase ->
         [stalled] { $time } with writes stuck
+        [slow] { $time } waiting for a slow disk or link
         [primary] { $time } without a primary
         [leader] { $time } without a working leader
         [majority] { $time } without a majority
@@ -222,6 +223,7 @@ system-phase =
 system-phase-short =
     { $phase ->
         [stalled] { $time } stuck
+        [slow] { $time } too slow
         [primary] { $time } no primary
         [leader] { $time } no leader
         [majority] { $time } no majority

@@ -107,7 +107,7 @@ test("a node's context menu works with the mouse and the keyboard", async ({ pag
       await play.menuItem(name).click();
     };
     await choose("Slow disk (100 ms)");
-    await play.expectLastAction(/changed the disk latency on N2: writes take 100 ms/);
+    await play.expectLastAction(/changed the disk latency on N2 \(writes take 100 ms\)/);
     await choose("Reset disk latency");
     await play.expectLastAction(/writes take the default time/);
     await play.undo();

@@ -8,7 +8,7 @@ fn the_report_counts_the_requests_and_splits_the_outage() {
     let scenario = repo::read("docs/examples/app.yaml");
     let rows = [
         "10 confirmed, then lost",
-        "12 s without a primary + 6 s for health checks",
+        "12.1 s without a primary + 5.9 s for health checks",
         "10 acknowledged writes were lost",
     ];
     assert_in_order(&text(&scenario), &rows);

@@ -178,7 +178,7 @@ fn an_app_that_has_tried_a_slow_leader_is_not_looking_for_it() {
             script: [{{at: 2s, slow_disk: 2, time: [2s, 3s]}}, {{at: 4s, crash: 3}}]}}"
         ));
         let outage = row(&report, "App's outage").unwrap();
-        assert!(outage.contains("with writes stuck") && !outage.contains("find the leader"), "{outage}");
+        assert!(outage.contains("waiting for a slow disk") && !outage.contains("find the leader"), "{outage}");
     }
 }
 
@@ -212,4 +212,52 @@ fn an_invoice_that_waits_behind_a_backlog_is_late_because_of_the_failover() {
     );
     let total = row(&report, "Late invoices").unwrap();
     assert!(row(&report, "What it cost").unwrap().contains(&format!("{total} invoices were late.")), "{report}");
+}
+
+#[test]
+fn the_leaders_slow_disk_is_named_only_if_a_write_waits_for_it() {
+    for cluster in ["raft", "raft, settings: {preset: etcd}", "paxos", "zab", "kafka, settings: {acks_all: false}"] {
+        let scenario = format!(
+            "{{algorithm: {cluster}, nodes: 3, app: {{timeout: 100ms, retries: 0}}, until: 8s,
+            script: [{{at: 5s, slow_disk: leader, time: [120ms, 120ms]}}]}}"
+        );
+        let is_slow = summary(&scenario, &[])["app"]["unknown"].as_u64().unwrap() > 10;
+        assert_eq!(row(&text(&scenario), "Final status").unwrap().contains("slow disk"), is_slow, "{cluster}");
+    }
+}
+
+#[test]
+fn a_connection_that_loses_every_packet_is_a_slow_link() {
+    let report = text(
+        "{algorithm: zab, nodes: 3, until: 6s, script: [{at: 3s, crash: 1}, {at: 5s, link: {from: 2, to: 3, loss: 100%}}]}",
+    );
+    assert!(row(&report, "Final status").unwrap().ends_with("a slow disk or link at N2."), "{report}");
+}
+
+#[test]
+fn an_outage_of_the_app_alone_names_the_slow_disk() {
+    let report = text(
+        "{algorithm: raft, nodes: 3, first_leader: 1, settings: {preset: etcd}, app: true, until: 30s, script: [
+        {at: 5s, slow_disk: 2, time: [1500ms, 1500ms]}, {at: 8s, cut: {from: 3, to: 1, one_way: true}}, {at: 16s, heal: true}]}",
+    );
+    assert!(row(&report, "App's outage").unwrap().contains("8 s waiting for a slow disk or link"), "{report}");
+}
+
+#[test]
+fn the_status_names_a_replaced_leader_for_as_long_as_it_confirms_writes() {
+    let report = text(
+        "{algorithm: kafka, nodes: 3, settings: {acks_all: false}, until: 20s,
+        script: [{at: 5s, isolate: 1}, {at: 10s, heal: true}]}",
+    );
+    let parts = ["6,331 ms  More than one leader confirms writes: N1 and N2.", "ms  Writes can commit: N2 confirms"];
+    assert_in_order(&report, &parts);
+}
+
+#[test]
+fn rounding_keeps_the_order_of_an_outages_parts() {
+    let scenario = "{algorithm: paxos, app: true, until: 6s, script: [{at: 3s, partition: [[], [leader, follower]]}]}";
+    let outage = &summary(scenario, &[])["app"]["outages"][0];
+    let parts = ["leaderless_us", "discovery_us", "retry_us"].map(|part| outage[part].as_u64().unwrap() / 10_000);
+    assert_eq!(parts, [67, 35, 32]);
+    assert_in_order(&text(scenario), &["1.4 s", "700 ms without", "400 ms to find the leader", "300 ms between"]);
 }

@@ -107,18 +107,13 @@ pub fn describe_app_outage(routing: Routing, outage: AppOutage) -> [String; 2] {
         Routing::Redirects => ("leader", "search"),
     };
     let phases = [
-        ("stalled", outage.stalled),
+        (if outage.was_slow { "slow" } else { "stalled" }, outage.stalled),
         (leaderless, outage.leaderless),
         (discovery, outage.discovery),
         ("retry", outage.retry),
     ];
-    let unit = rounding_unit(phases.iter().map(|(_, time)| time).sum());
-    let round = |time: u64| (time + unit / 2) / unit * unit;
-    let mut elapsed = 0;
     let mut terms = [Vec::new(), Vec::new()];
-    for (phase, duration) in phases {
-        let printed = round(elapsed + duration) - round(elapsed);
-        elapsed += duration;
+    for ((phase, _), printed) in phases.into_iter().zip(round_parts(phases.map(|(_, time)| time))) {
         if printed > 0 {
             let time = format_rounded(printed);
             terms[0].push(t!("system-phase", phase, time));
@@ -126,6 +121,18 @@ pub fn describe_app_outage(routing: Routing, outage: AppOutage) -> [String; 2] {
         }
     }
     terms.map(|terms| terms.join(" + "))
+}
+
+/// Rounds up the parts with the largest remainders, until they add up to their rounded total.
+fn round_parts(parts: [u64; 4]) -> [u64; 4] {
+    let total: u64 = parts.iter().sum();
+    let unit = rounding_unit(total);
+    let mut rounded = parts.map(|part| part / unit * unit);
+    while rounded.iter().sum::<u64>() + unit <= total + unit / 2 {
+        let neediest = (0..parts.len()).max_by_key(|&at| parts[at].saturating_sub(rounded[at]));
+        rounded[neediest.unwrap_or_default()] += unit;
+    }
+    rounded
 }
 
 /// Versions of a text such as "invoice 3: repeat ignored", longest first.

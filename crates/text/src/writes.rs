@@ -11,7 +11,9 @@ pub fn describe_writability(sim: &dyn Simulation) -> Option<String> {
     let now = sim.facts().writability()?;
     let is_cut_off = |leader| sim.facts().app().is_some() && sim.network().is_cut(leader, ProcessId::Store);
     let slow = sim.facts().slow_acknowledgers(now);
+    let leaders = sim.facts().confirming_leaders();
     Some(match now.leader.filter(|&leader| now.can_commit() && is_cut_off(leader)) {
+        _ if now.can_commit() && leaders.len() > 1 => t!("writes-status-rivals", nodes = format_node_set(leaders)),
         Some(leader) => t!("writes-status-unreachable", leader),
         None if !slow.is_empty() => t!("writes-status-slow", nodes = format_node_set(slow)),
         None => t!("writes-status", can_commit = now.can_commit(), margin = describe_margin(sim, now, false)),

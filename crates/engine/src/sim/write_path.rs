@@ -27,6 +27,8 @@ pub struct WritePath {
     pub acknowledgers: NodeSet,
     /// Those among them that have yet to get in touch with it. They can't end an outage until they do.
     pub joining: NodeSet,
+    /// Whether a write waits for the leader's own disk, even if enough other nodes have stored it.
+    pub needs_own_disk: bool,
 }
 
 impl<P: Protocol> WorldView<'_, P> {
@@ -73,6 +75,6 @@ impl Kernel {
             !state(node).follows(leader, state(leader).term) && self.has_message_in_flight(leader, node)
         };
         let joining = (acknowledgers - leader.into()).nodes().filter(is_joining).collect();
-        WritePath { rule: CommitRule::Majority, acknowledgers, joining }
+        WritePath { rule: CommitRule::Majority, acknowledgers, joining, needs_own_disk: false }
     }
 }

@@ -30,7 +30,8 @@ pub(super) fn write_path(view: &WorldView<'_, Process>, node: ProcessId) -> Opti
     let awaited = if settings.switches.contains(Switch::CommitWithoutIsr) { node.into() } else { isr | pending };
     let minimum = broker.min_isr(settings, view.topology) as usize;
     let in_sync = CommitRule::InSync { isr, awaited, lagging: isr - pending, minimum };
-    Some(WritePath { rule: if settings.acks_all { in_sync } else { CommitRule::Alone }, acknowledgers, joining })
+    let rule = if settings.acks_all { in_sync } else { CommitRule::Alone };
+    Some(WritePath { rule, acknowledgers, joining, needs_own_disk: true })
 }
 
 /// Whether both brokers are in the same epoch, or the controller's news is on its way to the one that isn't.

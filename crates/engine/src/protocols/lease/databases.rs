@@ -271,7 +271,12 @@ impl Databases {
         let standbys = self.get(view.topology.slot(node)).required_standbys;
         let rule = if standbys.is_empty() { CommitRule::Alone } else { CommitRule::Standbys(standbys) };
         let streaming = view.topology.nodes().filter(|&replica| self.streams(view, node, replica));
-        Some(WritePath { rule, acknowledgers: streaming.chain([node]).collect(), joining: NodeSet::default() })
+        Some(WritePath {
+            rule,
+            acknowledgers: streaming.chain([node]).collect(),
+            joining: NodeSet::default(),
+            needs_own_disk: false,
+        })
     }
 
     pub(super) fn acknowledges_writes(&self, view: &View<'_>, node: ProcessId) -> bool {

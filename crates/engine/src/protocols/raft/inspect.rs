@@ -81,8 +81,11 @@ impl Inspect for Raft {
             let is_rival = other.is_leader() && other.current_term >= raft.current_term;
             accepts_term && !is_rival && !other.is_installing_snapshot()
         });
-        let path = view.kernel.majority_path(node, acknowledgers);
-        Some(leader.transfer_target.map_or(path, |target| WritePath { rule: CommitRule::Handover(target), ..path }))
+        Some(WritePath {
+            rule: leader.transfer_target.map_or(CommitRule::Majority, CommitRule::Handover),
+            needs_own_disk: view.settings[view.topology.slot(node)].etcd_server,
+            ..view.kernel.majority_path(node, acknowledgers)
+        })
     }
 
     fn legend(_: &Settings) -> Vec<LegendItem> {

@@ -117,7 +117,12 @@ impl Inspect for Zab {
             let learner = leading.learners.get(&other.me).filter(|it| it.progress == Progress::Synced);
             following.leader == zab.me && learner.is_some_and(|it| it.connection == following.connection)
         });
-        Some(WritePath { rule: CommitRule::Majority, acknowledgers, joining: NodeSet::default() })
+        Some(WritePath {
+            rule: CommitRule::Majority,
+            acknowledgers,
+            joining: NodeSet::default(),
+            needs_own_disk: false,
+        })
     }
 
     fn failover_rules(settings: &ZabSettings) -> FailoverRules {

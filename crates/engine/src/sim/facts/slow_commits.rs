@@ -16,7 +16,8 @@ impl Facts<'_> {
         };
         let slow: NodeSet = path.acknowledgers.nodes().filter(|&node| self.is_slow(leader, node)).collect();
         let without = Writability::judge(self.sim, leader, path.rule, path.acknowledgers - slow);
-        if without.can_commit() { NodeSet::default() } else { slow & without.absent }
+        let awaited = if without.can_commit() { NodeSet::default() } else { without.absent };
+        slow & if path.needs_own_disk { awaited | leader.into() } else { awaited }
     }
 
     fn is_slow(self, leader: ProcessId, node: ProcessId) -> bool {
@@ -25,9 +26,12 @@ impl Facts<'_> {
         let has_slow_disk = self.sim.replication().is_none()
             && (runtime.disk.latency.is_some_and(|(least, _)| least > SLOW)
                 || runtime.disk_free_at > self.sim.now() + SLOW);
-        let mut impairments =
-            [(leader, node), (node, leader)].into_iter().flat_map(|(a, b)| self.sim.journal().impairments(a, b));
-        has_slow_disk
-            || impairments.any(|it| it.effect == Effect::Delayed && it.delay > SLOW && it.until > self.sim.now())
+        // A node that acknowledges writes over a link that loses every packet depends on retransmissions.
+        let is_slow_link = |(from, to)| {
+            let mut impairments = self.sim.journal().impairments(from, to).iter();
+            from != to && self.kernel.network.drops_everything(from, to)
+                || impairments.any(|it| it.effect == Effect::Delayed && it.delay > SLOW && it.until > self.sim.now())
+        };
+        has_slow_disk || [(leader, node), (node, leader)].into_iter().any(is_slow_link)
     }
 }

@@ -166,6 +166,11 @@ impl<'a> Facts<'a> {
         &all[first..first.max(all.partition_point(|it| it.period.from <= until))]
     }
 
+    /// The nodes that would confirm a write, including leaders that have been replaced.
+    pub fn confirming_leaders(self) -> NodeSet {
+        self.sim.topology().nodes().filter(|&node| self.would_confirm(node) == Some(true)).collect()
+    }
+
     /// Whether `node` would confirm a write, even if another leader has replaced it. `None` if the nodes replicate none.
     pub(super) fn would_confirm(self, node: ProcessId) -> Option<bool> {
         let confirms = |path: WritePath| Writability::judge(self.sim, node, path.rule, path.acknowledgers).can_commit();

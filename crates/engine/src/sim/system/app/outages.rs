@@ -19,6 +19,8 @@ pub struct AppOutage {
     pub period: Period,
     /// A node acted as leader, but it couldn't commit, was slow, or was out of the app's reach.
     pub stalled: Micros,
+    /// Whether writes could commit throughout, but had to wait for a slow disk or link.
+    pub was_slow: bool,
     /// The cluster's own [outage](crate::sim::facts::Facts::outages).
     pub leaderless: Micros,
     /// Whether a majority was all that the cluster lacked in that time.
@@ -43,6 +45,8 @@ struct Gap {
     from: Micros,
     first_sent: Option<Micros>,
     has_failure: bool,
+    /// Whether an attempt failed while commits were waiting for a slow disk or link.
+    has_slow_failure: bool,
     /// When the latest attempt that a node failed was sent, and to which node.
     last_failure: Option<(ProcessId, Micros)>,
     /// A leader that has failed an attempt, and when the app first turned to it.
@@ -65,6 +69,7 @@ impl Outages {
         let Attempt { node, sent_at, .. } = *attempt;
         let Some(gap) = self.gap.as_mut().filter(|gap| gap.first_sent.is_some_and(|it| it <= sent_at)) else { return };
         gap.has_failure = true;
+        gap.has_slow_failure |= has_slow_commits(sim);
         gap.last_failure = Some((node, sent_at));
         if sim.leader() == Some(node) && reaches(sim.kernel(), node) {
             let restored = gap.restored_at(sim).unwrap_or(0);
@@ -171,6 +176,11 @@ impl Gap {
         let blocked = sim.facts().write_outages_during(self.from, sim.now());
         let lacked_majority =
             !blocked.is_empty() && blocked.iter().flat_map(|it| &it.stages).all(|&(_, it)| it == Missing::Majority);
-        AppOutage { period, stalled, leaderless, lacked_majority, discovery, retry }
+        let was_slow = blocked.is_empty() && (self.has_slow_failure || has_slow_commits(sim));
+        AppOutage { period, stalled, was_slow, leaderless, lacked_majority, discovery, retry }
     }
+}
+
+fn has_slow_commits(sim: &dyn Simulation) -> bool {
+    sim.facts().writability().is_some_and(|fact| !sim.facts().slow_acknowledgers(fact).is_empty())
 }
