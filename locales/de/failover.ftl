@@ -562,7 +562,7 @@ failover-phase-short =
         [still_leading] Noch aktiv
         [unanswered] Stille
         [notification] Watch
-        [blocked] Blockiert
+        [blocked] Kein Wechsel
         [failed_attempt] Vergeblich
         [election] Wahl
         [synchronization] Abgleich
@@ -580,7 +580,7 @@ failover-phase =
         [service] Warten auf den Dienst
         [tick] Prüfen und Löschen
         [poll] Bis zur nächsten Abfrage
-        [blocked] Blockiert
+        [blocked] Keine Übernahme möglich
         [failed_attempt] Fehlversuch
         [retries] Fehlversuche und Wartezeit
         [retry] Erneutes Warten

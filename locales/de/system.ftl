@@ -187,7 +187,10 @@ system-requests =
     { $fate ->
         [confirmed] { $count } bestätigt
         [lost] { $count } bestätigt, dann verloren
-        [duplicated] { $count } mehrfach ausgeführt
+        [duplicated] { $count } mehrfach ausgeführt{ $abandoned ->
+            [0] { "" }
+           *[other] { " " }({ $abandoned } nie bestätigt)
+        }
         [unknown] { $count } ungewiss
         [failed] { $count } gescheitert
        *[pending] { $count } offen

@@ -561,7 +561,7 @@ failover-phase-short =
         [announcement] Heartbeat
         [still_leading] Still active
         [unanswered] No reply
-        [blocked] Blocked
+        [blocked] No takeover
         [failed_attempt] Failed
         [election] Election
         [notification] Watch
@@ -580,7 +580,7 @@ failover-phase =
         [service] Waiting for the service
         [tick] Check and deletion
         [poll] Until its next check
-        [blocked] Blocked
+        [blocked] No takeover possible
         [failed_attempt] Failed attempt
         [retries] Failed attempts and waits
         [retry] Waiting to retry

@@ -187,7 +187,10 @@ system-requests =
     { $fate ->
         [confirmed] { $count } confirmed
         [lost] { $count } confirmed, then lost
-        [duplicated] { $count } applied more than once
+        [duplicated] { $count } applied more than once{ $abandoned ->
+            [0] { "" }
+           *[other] { " " }({ $abandoned } never confirmed)
+        }
         [unknown] { $count } unknown
         [failed] { $count } failed
        *[pending] { $count } waiting

@@ -125,7 +125,12 @@ fn duplicates_belong_to_the_stall_and_requests_are_counted_once() {
     );
     assert_in_order(
         &report,
-        &["206 confirmed; 33 applied more than once", "Stall 1", "Retries applied 33 writes more than once."],
+        &[
+            "206 confirmed; 33 applied more than once (24 never confirmed)",
+            "Stall 1",
+            "Retries applied 33 writes more than once.",
+            "gave up on 24 requests.",
+        ],
     );
     assert!(!report.contains("First election") && !report.contains("acknowledged"), "{report}");
 }
@@ -260,4 +265,23 @@ fn rounding_keeps_the_order_of_an_outages_parts() {
     let parts = ["leaderless_us", "discovery_us", "retry_us"].map(|part| outage[part].as_u64().unwrap() / 10_000);
     assert_eq!(parts, [67, 35, 32]);
     assert_in_order(&text(scenario), &["1.4 s", "700 ms without", "400 ms to find the leader", "300 ms between"]);
+}
+
+#[test]
+fn the_wait_for_an_unanswered_attempt_is_not_time_between_attempts() {
+    let scenario = "{algorithm: raft, nodes: 3, first_leader: 1, settings: {preset: etcd}, app: true, until: 12s,
+        script: [{at: 5s, crash: 3}, {at: 10s, link: {from: 1, to: 2, loss: 60%}}]}";
+    let summary = summary(scenario, &[]);
+    let retries = summary["app"]["outages"].as_array().unwrap().iter().map(|it| it["retry_us"].as_u64().unwrap());
+    assert!(retries.max().unwrap() <= 250_000, "the app sends a request every 250 ms: {}", summary["app"]);
+}
+
+#[test]
+fn writes_resume_only_when_the_follower_that_they_need_has_caught_up() {
+    let scenario = "{algorithm: raft, nodes: 3, first_leader: 1, app: {pace: 20ms}, until: 25s,
+        script: [{at: 2s, crash: 2}, {at: 20s, crash: 3}, {at: 21s, restart: 2}]}";
+    let summary = summary(scenario, &[]);
+    let end = |periods: &Value| periods.as_array().unwrap().last().unwrap()["until_us"].as_u64().unwrap();
+    let (resumed, confirmed) = (end(&summary["write_outages"]), end(&summary["app"]["outages"]));
+    assert!(21_100_000 < resumed && resumed < confirmed && confirmed < resumed + 80_000, "{resumed}, {confirmed}");
 }

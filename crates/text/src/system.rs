@@ -85,10 +85,12 @@ fn describe_double_charges(sim: &dyn Simulation, failover: &Failover) -> Option<
     })
 }
 
-/// A long and a short version of a text such as "3 confirmed, then lost".
-pub fn count_requests(fate: RequestFate, count: usize) -> [String; 2] {
-    let count = format_number(count as u64);
-    [t!("system-requests", count, fate = fate.id()), t!("system-requests-short", count, fate = fate.id())]
+/// A long and a short version of a text such as "3 confirmed, then lost", for the `requests` that had this `fate`.
+pub fn count_requests(requests: &[AppRequest], fate: RequestFate) -> [String; 2] {
+    let matching = requests.iter().filter(|it| it.fate == fate);
+    let abandoned = matching.clone().filter(|it| it.is_abandoned()).count();
+    let (count, fate) = (format_number(matching.count() as u64), fate.id());
+    [t!("system-requests", count, fate, abandoned), t!("system-requests-short", count, fate)]
 }
 
 /// Such as "1 sent more than once".

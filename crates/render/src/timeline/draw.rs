@@ -121,7 +121,7 @@ pub fn draw_numbered_overview(scene: &TimelineScene<'_>) -> DisplayList {
             scene.index.failovers.latest(scene.sim).filter(|played| played.failover.began == told.began)
     {
         number_failover(scene, &played.failover, &mut list);
-    } else if scene.sim.accounts().latest_stall().is_some() {
+    } else {
         note_scale(scene, &mut list);
     }
     list

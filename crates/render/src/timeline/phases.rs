@@ -77,8 +77,9 @@ fn widen(period: Period, phases: &[Phase], expected: Micros, length: Micros, tra
 /// The width that a phase needs for its label.
 fn label_rem(phase: &Phase) -> f64 {
     match phase.kind {
-        PhaseKind::Election | PhaseKind::Blocked | PhaseKind::Backoff => 4.0,
-        PhaseKind::FailedAttempt
+        PhaseKind::Election | PhaseKind::Backoff => 4.0,
+        PhaseKind::Blocked
+        | PhaseKind::FailedAttempt
         | PhaseKind::Retries
         | PhaseKind::Retry
         | PhaseKind::Synchronization
@@ -99,7 +100,7 @@ pub(super) fn draw_phases(
     let right = scene.layout.x(last.until as f64);
     move_labels_aside(scene, left, right, list);
     list.fill(Color::Sheet, block(scene, left, right - left));
-    draw_working_leader(scene, &played.failover, left, list);
+    draw_working_leader(scene, played, left, list);
     for &phase in &played.phases {
         draw_phase(scene, &played.failover, phase, list);
     }
@@ -110,11 +111,14 @@ pub(super) fn draw_phases(
 }
 
 /// A leader that kept working after the fault has its color on the top edge, from `left` until it was lost.
-fn draw_working_leader(scene: &TimelineScene<'_>, failover: &Failover, left: f64, list: &mut DisplayList) {
-    let Some(leader) = failover.previous.filter(|_| failover.since.at < failover.began.at) else { return };
+fn draw_working_leader(scene: &TimelineScene<'_>, played: &PlayedFailover, left: f64, list: &mut DisplayList) {
+    let failover = &played.failover;
+    let still_leading = played.phases.first().filter(|phase| phase.kind == PhaseKind::StillLeading);
+    let until = still_leading.map_or(0, |phase| phase.until).max(failover.began.at);
+    let Some(leader) = failover.previous.filter(|_| failover.since.at < until) else { return };
     let layout = scene.layout;
     let mut edge = PathBuilder::default();
-    edge.rect(left, layout.top(), layout.x(failover.began.at as f64) - left, STILL_LEADING_REM * layout.rem);
+    edge.rect(left, layout.top(), layout.x(until as f64) - left, STILL_LEADING_REM * layout.rem);
     list.fill(color_at(scene, leader, failover.since.at), edge);
 }
 

@@ -32,7 +32,7 @@ pub(super) fn number_stall(scene: &TimelineScene<'_>, stall: &WriteStall, list: 
     draw_numbers(scene, marks, stall.end.is_some(), list);
 }
 
-/// Says that the timeline isn't to scale, once the rows of a stall are gone.
+/// Says that the timeline isn't to scale, once the rows are gone.
 pub(super) fn note_scale(scene: &TimelineScene<'_>, list: &mut DisplayList) {
     draw_numbers(scene, [None; 4], true, list);
 }

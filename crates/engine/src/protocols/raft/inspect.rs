@@ -81,10 +81,14 @@ impl Inspect for Raft {
             let is_rival = other.is_leader() && other.current_term >= raft.current_term;
             accepts_term && !is_rival && !other.is_installing_snapshot()
         });
+        let path = view.kernel.majority_path(node, acknowledgers);
+        let is_behind =
+            |&other: &ProcessId| view.process(other).is_some_and(|it| it.log.last_index() < raft.commit_index);
         Some(WritePath {
+            joining: path.joining | acknowledgers.nodes().filter(is_behind).collect(),
             rule: leader.transfer_target.map_or(CommitRule::Majority, CommitRule::Handover),
             needs_own_disk: view.settings[view.topology.slot(node)].etcd_server,
-            ..view.kernel.majority_path(node, acknowledgers)
+            ..path
         })
     }
 

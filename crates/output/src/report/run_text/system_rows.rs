@@ -21,17 +21,12 @@ pub(super) fn system_rows(sim: &dyn Simulation) -> Vec<Row> {
 
 fn app_rows(sim: &dyn Simulation, app: AppFacts) -> Vec<Row> {
     let requests = app.requests();
-    let counts = RequestFate::ALL.map(|fate| (fate, requests.iter().filter(|request| request.fate == fate).count()));
-    let fates =
-        counts.into_iter().filter(|&(_, count)| count > 0).map(|(fate, count)| count_requests(fate, count)[0].clone());
+    let fates = RequestFate::ALL.into_iter().filter(|&fate| requests.iter().any(|request| request.fate == fate));
+    let fates = fates.map(|fate| count_requests(&requests, fate)[0].clone());
     let mut rows = vec![("App's requests", summarize(requests.len(), fates.collect()))];
     let applied = requests.iter().filter(|request| request.fate == RequestFate::Unknown && request.commits > 0).count();
     if applied > 0 {
         rows.push(("Unknown, but applied", format_number(applied as u64)));
-    }
-    let unconfirmed = requests.iter().filter(|it| it.fate == RequestFate::Duplicated && it.is_abandoned()).count();
-    if unconfirmed > 0 {
-        rows.push(("Repeated, never confirmed", format_number(unconfirmed as u64)));
     }
     let deduplicated = requests.iter().filter(|request| request.commits > 1).count();
     if deduplicated > 0 && app.config().has_request_ids {

@@ -154,9 +154,9 @@ fn results(sim: &dyn Simulation, app: AppFacts, requests: &[AppRequest]) -> Resu
     let key_entry = |fate| {
         // One request is often in flight, and would make the key flicker.
         let is_overdue = |one: &AppRequest| one.attempts > 1 || one.issued_at + app.config().interval <= sim.now();
-        let mut matching = requests.iter().filter(|one| one.fate == fate);
-        let first = matching.next().filter(|one| fate != RequestFate::Pending || is_overdue(one))?;
-        Some((symbol(first), count_requests(fate, matching.count() + 1)))
+        let first = requests.iter().find(|one| one.fate == fate);
+        let first = first.filter(|one| fate != RequestFate::Pending || is_overdue(one))?;
+        Some((symbol(first), count_requests(requests, fate)))
     };
     let outages = app.outages();
     let outage = app.latest_outage();

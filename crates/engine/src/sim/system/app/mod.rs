@@ -230,7 +230,9 @@ impl App {
         };
         begin_step(kernel, Note::AppConfirmed { request, node });
         self.state_mut(request).finished_at = Some(kernel.now);
-        self.outages.record_confirmation(host.sim(), &self.router, &attempt);
+        let unanswered =
+            self.tasks.iter().filter_map(|(_, task)| if let Task::TimeOut(it) = task { Some(it) } else { None });
+        self.outages.record_confirmation(host.sim(), &self.router, &attempt, unanswered);
     }
 
     fn fail(&mut self, host: &mut dyn Host, attempt: Attempt, answer: Answer) {

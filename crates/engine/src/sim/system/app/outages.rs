@@ -9,6 +9,8 @@ use std::collections::VecDeque;
 /// An attempt is overdue after this many times the usual response time, but no sooner than `MIN_PATIENCE`.
 const PATIENCE_FACTOR: Micros = 10;
 const MIN_PATIENCE: Micros = 500 * MILLISECOND;
+/// A wait of up to this many times the usual response time is an ordinary response, and not a stall.
+const ORDINARY_FACTOR: Micros = 3;
 /// The usual response time is the median of this many of the latest confirmations.
 const RESPONSE_SAMPLES: usize = 20;
 
@@ -78,16 +80,24 @@ impl Outages {
         }
     }
 
-    pub(super) fn record_confirmation(&mut self, sim: &dyn Simulation, router: &Router, attempt: &Attempt) {
+    /// `unanswered` are the other attempts that the app is waiting for.
+    pub(super) fn record_confirmation<'a>(
+        &mut self,
+        sim: &dyn Simulation,
+        router: &Router,
+        attempt: &Attempt,
+        unanswered: impl Iterator<Item = &'a Attempt>,
+    ) {
         let now = sim.now();
         if let Some(gap) = self.interrupted_gap(sim) {
             let recovered = gap.recovered_at(sim);
             let found = gap.tried_at(sim).unwrap_or(router.target_since(attempt.node)).clamp(recovered, now);
             let last_failure = gap.last_failure.filter(|&(node, _)| node == attempt.node);
             let resumed = found.max(router.target_since(attempt.node)).max(last_failure.map_or(0, |(_, at)| at));
-            // An attempt that a working cluster takes far too long to answer is stalled.
-            let asked = resumed.max(attempt.sent_at);
-            let retry = if self.patience().is_some_and(|it| now - asked > it) { asked } else { now } - resumed;
+            let earlier = unanswered.filter(|it| it.node == attempt.node && it.sent_at >= resumed);
+            let asked = earlier.map(|it| it.sent_at).fold(resumed.max(attempt.sent_at), Micros::min);
+            let is_stalled = self.usual_response().is_some_and(|usual| now - asked > ORDINARY_FACTOR * usual);
+            let retry = if is_stalled { asked } else { now } - resumed;
             self.finished.push(gap.divide(sim, Some(now), found - recovered, retry));
         }
         if self.response_times.len() == RESPONSE_SAMPLES {
@@ -112,19 +122,19 @@ impl Outages {
         Some(gap.divide(sim, None, found - recovered, retry))
     }
 
-    /// For how long an attempt may wait before it is overdue. `None` until a confirmation shows what is usual.
-    fn patience(&self) -> Option<Micros> {
+    /// `None` until the first confirmation.
+    fn usual_response(&self) -> Option<Micros> {
         let mut times = Vec::from_iter(self.response_times.iter().copied());
         times.sort_unstable();
-        Some(MIN_PATIENCE.max(PATIENCE_FACTOR * times.get(times.len() / 2)?))
+        times.get(times.len() / 2).copied()
     }
 
     /// The current gap, if it is an outage.
     fn interrupted_gap(&self, sim: &dyn Simulation) -> Option<Gap> {
         let gap = self.gap?;
         let (from, now) = (gap.first_sent?, sim.now());
-        let is_overdue = || match self.patience() {
-            Some(patience) => now - from > patience,
+        let is_overdue = || match self.usual_response() {
+            Some(usual) => now - from > PATIENCE_FACTOR * usual,
             None => {
                 let outages = sim.facts().write_outages_during(from, now).iter();
                 outages.map(|it| it.period.share_of(from, now)).sum::<Micros>() > MIN_PATIENCE
