@@ -580,7 +580,7 @@ failover-phase =
         [service] Warten auf den Dienst
         [tick] Prüfen und Löschen
         [poll] Bis zur nächsten Abfrage
-        [blocked] Keine Übernahme möglich
+        [blocked] Übernahme blockiert
         [failed_attempt] Fehlversuch
         [retries] Fehlversuche und Wartezeit
         [retry] Erneutes Warten

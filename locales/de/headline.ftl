@@ -202,7 +202,7 @@ writes-status =
     }: { $margin }.
 writes-status-unreachable = { $leader } könnte committen, ist aber von der App getrennt.
 writes-status-rivals = Mehr als ein Leader bestätigt Writes: { $nodes }.
-writes-status-slow = Commits sind möglich, warten aber auf eine langsame Platte oder Verbindung bei { $nodes }.
+writes-status-slow = Commits sind möglich, warten aber auf eine gestörte Platte oder Verbindung bei { $nodes }.
 writes-margin-leaderless =
     { $database ->
         [true] kein Knoten arbeitet als Primary

@@ -214,7 +214,7 @@ system-charges =
 system-phase =
     { $phase ->
         [stalled] { $time } mit hängenden Writes
-        [slow] { $time } Warten auf eine langsame Platte oder Verbindung
+        [slow] { $time } Warten auf eine gestörte Platte oder Verbindung
         [primary] { $time } ohne Primary
         [leader] { $time } ohne arbeitenden Leader
         [majority] { $time } ohne Mehrheit

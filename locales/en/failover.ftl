@@ -580,7 +580,7 @@ failover-phase =
         [service] Waiting for the service
         [tick] Check and deletion
         [poll] Until its next check
-        [blocked] No takeover possible
+        [blocked] Takeover blocked
         [failed_attempt] Failed attempt
         [retries] Failed attempts and waits
         [retry] Waiting to retry

@@ -208,7 +208,7 @@ writes-status =
     }: { $margin }.
 writes-status-unreachable = { $leader } could commit writes, but it is cut off from the app.
 writes-status-rivals = More than one leader confirms writes: { $nodes }.
-writes-status-slow = Writes can commit, but must wait for a slow disk or link at { $nodes }.
+writes-status-slow = Writes can commit, but are held up by a degraded disk or link at { $nodes }.
 writes-margin-leaderless =
     { $database ->
         [true] no node is working as the primary

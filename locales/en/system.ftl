@@ -214,7 +214,7 @@ system-charges =
 system-phase =
     { $phase ->
         [stalled] { $time } with writes stuck
-        [slow] { $time } waiting for a slow disk or link
+        [slow] { $time } waiting for a degraded disk or link
         [primary] { $time } without a primary
         [leader] { $time } without a working leader
         [majority] { $time } without a majority

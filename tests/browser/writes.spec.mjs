@@ -10,7 +10,9 @@ const PATRONI = "#/play/lease?s=1.EgAGAgADAgAAwIQ9AAAAAAA.YCOJV";
 test("a crashed follower stalls Kafka, and the story and screen readers say why", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open(KAFKA);
-  await expect(play.writeStatus).toHaveText("Writes can commit: each write needs all 3 in-sync replicas, and the minimum is 3.");
+  await expect(play.writeStatus).toHaveText(
+    "Writes can commit: each write needs all 3 in-sync replicas, and the minimum is 3.",
+  );
   await play.crashNode(3);
   await expect(play.announcements).toContainText("is waiting for");
   await play.play("1");

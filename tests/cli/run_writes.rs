@@ -183,7 +183,7 @@ fn an_app_that_has_tried_a_slow_leader_is_not_looking_for_it() {
             script: [{{at: 2s, slow_disk: 2, time: [2s, 3s]}}, {{at: 4s, crash: 3}}]}}"
         ));
         let outage = row(&report, "App's outage").unwrap();
-        assert!(outage.contains("waiting for a slow disk") && !outage.contains("find the leader"), "{outage}");
+        assert!(outage.contains("waiting for a degraded disk") && !outage.contains("find the leader"), "{outage}");
     }
 }
 
@@ -193,7 +193,7 @@ fn a_slow_disk_that_every_commit_needs_is_named_until_its_backlog_is_written() {
         "{algorithm: zab, first_leader: 5, settings: {preset: zookeeper}, app: true, until: 27s, script: [
         {at: 5s, crash: 1}, {at: 6s, slow_disk: 3, time: [3s, 4s]}, {at: 10s, crash: 2}, {at: 18s, slow_disk: 3}]}",
     );
-    let slow = "10,000 ms  Writes can commit, but must wait for a slow disk or link at N3.";
+    let slow = "10,000 ms  Writes can commit, but are held up by a degraded disk or link at N3.";
     assert_in_order(&report, &["5,000 ms  Writes can commit: N5 reaches 4", slow, "Writes can commit: N5 reaches 3"]);
     assert_eq!(report.matches(" ms  Writes").count(), 3, "{report}");
     assert!(!report.contains("18,000 ms  Writes") && !report.contains("find the leader"), "{report}");
@@ -227,16 +227,20 @@ fn the_leaders_slow_disk_is_named_only_if_a_write_waits_for_it() {
             script: [{{at: 5s, slow_disk: leader, time: [120ms, 120ms]}}]}}"
         );
         let is_slow = summary(&scenario, &[])["app"]["unknown"].as_u64().unwrap() > 10;
-        assert_eq!(row(&text(&scenario), "Final status").unwrap().contains("slow disk"), is_slow, "{cluster}");
+        assert_eq!(row(&text(&scenario), "Final status").unwrap().contains("degraded disk"), is_slow, "{cluster}");
     }
 }
 
 #[test]
-fn a_connection_that_loses_every_packet_is_a_slow_link() {
-    let report = text(
-        "{algorithm: zab, nodes: 3, until: 6s, script: [{at: 3s, crash: 1}, {at: 5s, link: {from: 2, to: 3, loss: 100%}}]}",
-    );
-    assert!(row(&report, "Final status").unwrap().ends_with("a slow disk or link at N2."), "{report}");
+fn heavy_loss_on_a_link_that_every_commit_needs_is_named() {
+    for (loss, is_named) in [(5, false), (60, true), (100, true)] {
+        let report = text(&format!(
+            "{{algorithm: zab, nodes: 3, until: 6s,
+            script: [{{at: 3s, crash: 1}}, {{at: 5s, link: {{from: 2, to: 3, loss: {loss}%}}}}]}}"
+        ));
+        let status = row(&report, "Final status").unwrap();
+        assert_eq!(status.ends_with("a degraded disk or link at N2."), is_named, "{report}");
+    }
 }
 
 #[test]
@@ -245,7 +249,7 @@ fn an_outage_of_the_app_alone_names_the_slow_disk() {
         "{algorithm: raft, nodes: 3, first_leader: 1, settings: {preset: etcd}, app: true, until: 30s, script: [
         {at: 5s, slow_disk: 2, time: [1500ms, 1500ms]}, {at: 8s, cut: {from: 3, to: 1, one_way: true}}, {at: 16s, heal: true}]}",
     );
-    assert!(row(&report, "App's outage").unwrap().contains("8 s waiting for a slow disk or link"), "{report}");
+    assert!(row(&report, "App's outage").unwrap().contains("8 s waiting for a degraded disk or link"), "{report}");
 }
 
 #[test]
@@ -284,4 +288,15 @@ fn writes_resume_only_when_the_follower_that_they_need_has_caught_up() {
     let end = |periods: &Value| periods.as_array().unwrap().last().unwrap()["until_us"].as_u64().unwrap();
     let (resumed, confirmed) = (end(&summary["write_outages"]), end(&summary["app"]["outages"]));
     assert!(21_100_000 < resumed && resumed < confirmed && confirmed < resumed + 80_000, "{resumed}, {confirmed}");
+}
+
+#[test]
+fn runs_that_are_missed_across_two_failovers_are_divided_between_them() {
+    let scenario = "{algorithm: raft, first_leader: 1, settings: {election_timeout: [2s, 3s]}, until: 20s,
+        work: {job: scheduler, pace: 200ms}, script: [{at: 5s, crash: 1}, {when: elected, crash: leader}]}";
+    let report = text(scenario);
+    let counts = report.split(" scheduled runs were missed").filter_map(|it| it.rsplit(' ').next()?.parse().ok());
+    let counts: Vec<u64> = counts.collect();
+    assert!(matches!(counts[..], [9..=16, 9..=16]), "each failover takes 2 to 3 s: {report}");
+    assert_eq!(summary(scenario, &[])["store"]["missed_runs"], counts.iter().sum::<u64>());
 }

@@ -84,8 +84,9 @@ impl<'a> Accounts<'a> {
         self.sim.facts().late_invoices().into_iter().filter(is_own).count()
     }
 
-    /// The scheduler's runs that were missed in this scope.
+    /// The scheduler's runs that were missed in this scope, or in a row with those until the next account began.
     pub fn missed_runs(self, scope: Scope) -> u64 {
-        self.sim.facts().missed_run_gaps().filter(|gap| scope.owns(gap.period)).map(|gap| gap.count).sum()
+        let gaps = self.sim.facts().missed_run_gaps().filter(|gap| gap.period.from <= scope.until);
+        gaps.map(|gap| gap.count_by(scope.next).saturating_sub(gap.count_by(scope.from))).sum()
     }
 }

@@ -6,6 +6,8 @@ use crate::sim::{MILLISECOND, Micros, NodeSet, ProcessId};
 
 /// A disk or link is slow if a fault makes it take longer than this.
 const SLOW: Micros = 100 * MILLISECOND;
+/// A link is also slow if it loses this many packets in a million, because they have to be sent again.
+const HEAVY_LOSS: u32 = 250_000;
 
 impl Facts<'_> {
     /// The nodes with a slow disk or a slow link to the leader, if a write can commit but not without them.
@@ -26,10 +28,9 @@ impl Facts<'_> {
         let has_slow_disk = self.sim.replication().is_none()
             && (runtime.disk.latency.is_some_and(|(least, _)| least > SLOW)
                 || runtime.disk_free_at > self.sim.now() + SLOW);
-        // A node that acknowledges writes over a link that loses every packet depends on retransmissions.
         let is_slow_link = |(from, to)| {
             let mut impairments = self.sim.journal().impairments(from, to).iter();
-            from != to && self.kernel.network.drops_everything(from, to)
+            from != to && self.kernel.network.loss_rate(from, to) >= HEAVY_LOSS
                 || impairments.any(|it| it.effect == Effect::Delayed && it.delay > SLOW && it.until > self.sim.now())
         };
         has_slow_disk || [(leader, node), (node, leader)].into_iter().any(is_slow_link)

@@ -239,8 +239,12 @@ impl Network {
 
     /// Whether a directed link is cut or has 100% packet loss.
     pub(crate) fn drops_everything(&self, from: ProcessId, to: ProcessId) -> bool {
-        let link = self.link(from, to);
-        link.cut || link.overrides.loss.unwrap_or(self.config.loss) >= 1_000_000
+        self.is_cut(from, to) || self.loss_rate(from, to) >= 1_000_000
+    }
+
+    /// The share of this link's packets that are lost at random, in parts per million.
+    pub(crate) fn loss_rate(&self, from: ProcessId, to: ProcessId) -> u32 {
+        self.link(from, to).overrides.loss.unwrap_or(self.config.loss)
     }
 
     /// Cuts or restores a directed link. Returns true if its state changed.

@@ -21,6 +21,14 @@ pub struct MissedRuns {
     /// From when the first of them was due, until a job started again.
     pub period: Period,
     pub count: u64,
+    interval: Micros,
+}
+
+impl MissedRuns {
+    /// How many of them had been missed by the time `at`.
+    pub fn count_by(self, at: Micros) -> u64 {
+        self.count.min(at.saturating_sub(self.period.from) / self.interval)
+    }
 }
 
 impl Schedule {
@@ -46,7 +54,7 @@ impl Schedule {
     fn open_gap(&self, now: Micros) -> Option<MissedRuns> {
         let from = self.next_due?;
         let count = now.saturating_sub(from).checked_div(self.interval)?;
-        (count > 0).then_some(MissedRuns { period: Period { from, until: None }, count })
+        (count > 0).then_some(MissedRuns { period: Period { from, until: None }, count, interval: self.interval })
     }
 
     /// The number of runs that have been missed by the time `now`.
