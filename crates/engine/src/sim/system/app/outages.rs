@@ -6,9 +6,9 @@ use crate::sim::facts::{Missing, Period};
 use crate::sim::{MILLISECOND, Micros, ProcessId, Simulation};
 use std::collections::VecDeque;
 
-/// An attempt is overdue after this many times the usual response time, but no sooner than `MIN_PATIENCE`.
-const PATIENCE_FACTOR: Micros = 10;
-const MIN_PATIENCE: Micros = 500 * MILLISECOND;
+/// An attempt is overdue after this many times the usual response time, but no sooner than `MIN_OVERDUE_WAIT`.
+const OVERDUE_FACTOR: Micros = 10;
+const MIN_OVERDUE_WAIT: Micros = 500 * MILLISECOND;
 /// A wait of up to this many times the usual response time is an ordinary response, and not a stall.
 const ORDINARY_FACTOR: Micros = 3;
 /// The usual response time is the median of this many of the latest confirmations.
@@ -134,13 +134,13 @@ impl Outages {
         let gap = self.gap?;
         let (from, now) = (gap.first_sent?, sim.now());
         let is_overdue = || match self.usual_response() {
-            Some(usual) => now - from > PATIENCE_FACTOR * usual,
+            Some(usual) => now - from > OVERDUE_FACTOR * usual,
             None => {
                 let outages = sim.facts().write_outages_during(from, now).iter();
-                outages.map(|it| it.period.share_of(from, now)).sum::<Micros>() > MIN_PATIENCE
+                outages.map(|it| it.period.share_of(from, now)).sum::<Micros>() > MIN_OVERDUE_WAIT
             }
         };
-        (gap.has_failure || now - from > MIN_PATIENCE && is_overdue()).then_some(gap)
+        (gap.has_failure || now - from > MIN_OVERDUE_WAIT && is_overdue()).then_some(gap)
     }
 }
 
