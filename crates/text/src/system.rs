@@ -131,8 +131,8 @@ fn round_parts(parts: [u64; 4]) -> [u64; 4] {
     let unit = rounding_unit(total);
     let mut rounded = parts.map(|part| part / unit * unit);
     while rounded.iter().sum::<u64>() + unit <= total + unit / 2 {
-        let neediest = (0..parts.len()).max_by_key(|&at| parts[at].saturating_sub(rounded[at]));
-        rounded[neediest.unwrap_or_default()] += unit;
+        let largest = (0..parts.len()).max_by_key(|&at| parts[at].saturating_sub(rounded[at]));
+        rounded[largest.unwrap_or_default()] += unit;
     }
     rounded
 }

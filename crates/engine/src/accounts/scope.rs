@@ -84,7 +84,7 @@ impl<'a> Accounts<'a> {
         self.sim.facts().late_invoices().into_iter().filter(is_own).count()
     }
 
-    /// The scheduler's runs that were missed in this scope, or in a row with those until the next account began.
+    /// The scheduler's missed runs. A gap in the schedule that spans several accounts is split where each one begins.
     pub fn missed_runs(self, scope: Scope) -> u64 {
         let gaps = self.sim.facts().missed_run_gaps().filter(|gap| gap.period.from <= scope.until);
         gaps.map(|gap| gap.count_by(scope.next).saturating_sub(gap.count_by(scope.from))).sum()

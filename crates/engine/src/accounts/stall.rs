@@ -142,19 +142,19 @@ fn is_lack_of_leader(lack: Writability) -> bool {
     lack.missing.is_some_and(|missing| missing != Missing::Leader) || matches!(lack.rule, CommitRule::Handover(_))
 }
 
-/// Decides after a step whether the latest `failover` or a stall tells what is happening.
+/// Updates the stalls after a step, and decides whether to report the latest `failover` as one of them.
 pub(super) fn follow(stalls: &mut Vec<Arc<WriteStall>>, sim: &dyn Simulation, failover: &mut Arc<Failover>) {
     let keeps_leader = failover.keeps_leader(sim);
     if !keeps_leader {
         give_way(stalls, failover);
     }
     advance(stalls, sim, failover);
-    // While another node could still take over, the failover is the news, unless a later fault has blocked the writes.
-    let is_news = |stall: &Arc<WriteStall>| {
+    // While another node could still take over, report the failover, unless a later fault has blocked the writes.
+    let replaces_failover = |stall: &Arc<WriteStall>| {
         stall.overlaps(failover)
             && (failover.ended.is_some() || !failover.stalls.is_empty() || stall.began.at > failover.began.at)
     };
-    let is_stall = keeps_leader && (failover.is_stall || stalls.last().is_some_and(is_news));
+    let is_stall = keeps_leader && (failover.is_stall || stalls.last().is_some_and(replaces_failover));
     if is_stall != failover.is_stall {
         Arc::make_mut(failover).is_stall = is_stall;
     }

@@ -25,7 +25,7 @@ pub struct WritePath {
     pub rule: CommitRule,
     /// The nodes that would acknowledge a write from this leader, including the leader itself.
     pub acknowledgers: NodeSet,
-    /// Those among them that have yet to get in touch with it, or to catch up. They can't end an outage until they do.
+    /// The acknowledgers that haven't contacted the leader or caught up yet. Until they have, they can't end an outage.
     pub joining: NodeSet,
     /// Whether a write waits for the leader's own disk, even if enough other nodes have stored it.
     pub needs_own_disk: bool,

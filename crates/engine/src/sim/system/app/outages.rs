@@ -51,7 +51,7 @@ struct Gap {
     has_slow_failure: bool,
     /// When the latest attempt that a node failed was sent, and to which node.
     last_failure: Option<(ProcessId, Micros)>,
-    /// A leader that has failed an attempt, and when the app first turned to it.
+    /// The leader on which an attempt failed, and when the app first tried it.
     leader_tried: Option<(ProcessId, Micros)>,
 }
 
@@ -145,8 +145,8 @@ impl Outages {
 }
 
 impl Gap {
-    /// When the app first turned to the working leader, if that has failed an attempt. The app then tries the other nodes,
-    /// although it had found the right one.
+    /// When the app first tried the current leader, if an attempt failed there. Trying other nodes after that failure
+    /// doesn't count as discovery.
     fn tried_at(self, sim: &dyn Simulation) -> Option<Micros> {
         let (node, at) = self.leader_tried?;
         (sim.leader() == Some(node) && self.restored_at(sim) <= Some(at)).then_some(at)
