@@ -34,6 +34,8 @@ export function coveredControls(root) {
       // The contents of panels and menus may be scrolled out of view.
       if (control.closest(".side-panel,.menu")) control.scrollIntoView({ block: "nearest" });
       const box = control.getClientRects()[0];
+      // A running page may have removed the control since it was located.
+      if (!box) return false;
       return [0.15, 0.5, 0.85]
         .map((fraction) => document.elementFromPoint(box.left + fraction * box.width, box.top + box.height / 2))
         .some((top) => !control.contains(top));
