@@ -4,16 +4,22 @@
 //! and follows the failover to its end. It asks `blame` for the cause, whose faults come only from the
 //! [journal](crate::sim::journal). `failover` is the resulting account, and `algorithms` has what is particular to one
 //! protocol. A `stall` accounts for a time without commits under one leader, and `scope` divides the costs among accounts.
+//!
+//! Every other action has an account in `actions`, and `writes` follows each client write. `sequence` puts them all in order.
 
+pub mod actions;
 mod algorithms;
 mod blame;
 pub mod failover;
 mod scope;
+mod sequence;
 pub mod stall;
 mod strategies;
+pub mod writes;
 
 pub use algorithms::Explained;
 pub use scope::{Scope, WriteCost};
+pub use sequence::Entry;
 
 use crate::sim::facts::Step;
 use crate::sim::journal::Detection;

@@ -28,7 +28,7 @@ impl Faults {
         }
     }
 
-    pub(super) fn contains(&self, fault: &InjectedFault) -> bool {
+    pub(crate) fn contains(&self, fault: &InjectedFault) -> bool {
         self.0.binary_search_by_key(&fault.mark, |known| known.mark).is_ok()
     }
 

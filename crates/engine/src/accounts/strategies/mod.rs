@@ -65,6 +65,8 @@ struct FailoverReader<S> {
 }
 
 pub fn reader<S: Strategy>(rules: Rules) -> Box<dyn Reader> {
+    #[cfg(not(feature = "split"))]
+    super::actions::register();
     let findings = Findings { rules, failovers: Vec::new(), stalls: Vec::new() };
     Box::new(FailoverReader {
         strategy: S::default(),

@@ -18,7 +18,7 @@ pub use reactions::Reaction;
 use super::{Action, EventId, Kernel, Micros, ProcessId, Simulation, Term};
 use std::any::Any;
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// The journal keeps this many reactions, and as many losses and reversals.
 const MAX_ENTRIES: usize = 256;
@@ -103,6 +103,9 @@ pub trait Reader: Send + Sync {
     fn findings(&self) -> &dyn Any;
     fn duplicate(&self) -> Box<dyn Reader>;
 }
+
+/// Creates the reader that follows a run from its first action on. The web app loads it after the first screen.
+pub(crate) static ACTION_READER: OnceLock<fn() -> Box<dyn Reader>> = OnceLock::new();
 
 // As a supertrait, `Debug` would link the formatting of every account into the web app's first load.
 impl std::fmt::Debug for dyn Reader {

@@ -15,7 +15,7 @@ use super::effects::{EffectOf, Effects};
 use super::event::EventId;
 use super::event_queue::QueueItem;
 use super::faults::LinkConfig;
-use super::journal::Reader;
+use super::journal::{ACTION_READER, Reader};
 use super::kernel::Kernel;
 use super::network::message::Message;
 use super::protocol::{Disk, Protocol, ProtocolSettings, WriteId};
@@ -390,6 +390,19 @@ impl<P: Protocol> World<P> {
             if is_eventful || self.kernel.facts.is_attentive() || self.kernel.tracks_transitions {
                 self.record_facts(is_eventful);
             }
+            if is_eventful || self.kernel.facts.is_action_reader_attentive {
+                self.read_actions();
+            }
+        }
+    }
+
+    #[inline(never)]
+    fn read_actions(&mut self) {
+        let facts = &mut self.kernel.facts;
+        let new_reader = ACTION_READER.get().filter(|_| facts.step.is_action());
+        if let Some(mut reader) = facts.action_reader.take().or_else(|| new_reader.map(|new| new())) {
+            self.kernel.facts.is_action_reader_attentive = reader.read(self);
+            self.kernel.facts.action_reader = Some(reader);
         }
     }
 

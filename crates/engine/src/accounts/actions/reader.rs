@@ -1,0 +1,126 @@
+//! Opens an account for each action, and keeps the latest ones up to date.
+
+use super::{ActionAccount, ActionKind, Effect, Recovery, Situation, Watch};
+use crate::accounts::failover::{Faults, Mark};
+use crate::accounts::writes::{self, WriteTrail};
+use crate::sim::facts::Step;
+use crate::sim::journal::{ACTION_READER, InjectedFault, Reader};
+use crate::sim::{Fault, RequestId, Simulation};
+use std::any::Any;
+use std::sync::Arc;
+
+/// A node can still be catching up after this many later actions.
+const FOLLOWED_ACCOUNTS: usize = 8;
+
+/// With the `split` feature, this links the accounts of actions into the calling chunk. Call it before the first action.
+pub fn register() {
+    ACTION_READER.get_or_init(|| || Box::new(ActionLog::default()));
+}
+
+#[derive(Clone, Default)]
+pub(in crate::accounts) struct ActionLog {
+    pub accounts: Vec<Arc<ActionAccount>>,
+    pub writes: Vec<Arc<WriteTrail>>,
+    /// Whether the user has gone step by step. A step only chooses the next event, and has its own explanation.
+    has_steps: bool,
+}
+
+impl Reader for ActionLog {
+    fn read(&mut self, sim: &dyn Simulation) -> bool {
+        let step = &sim.kernel().facts.step;
+        if step.is_action() {
+            self.open(sim, step);
+        }
+        let mut is_attentive = writes::follow(&mut self.writes, sim, step);
+        let mut is_latest = true;
+        for account in self.accounts.iter_mut().rev().take(FOLLOWED_ACCOUNTS) {
+            is_attentive |= update(account, sim, step, is_latest);
+            is_latest &= !account.is_fault_or_repair();
+        }
+        is_attentive
+    }
+
+    fn findings(&self) -> &dyn Any {
+        self
+    }
+
+    fn duplicate(&self) -> Box<dyn Reader> {
+        Box::new(self.clone())
+    }
+}
+
+impl ActionLog {
+    fn open(&mut self, sim: &dyn Simulation, step: &Step) {
+        let Some(action) = sim.history().actions.last() else { return };
+        self.has_steps |= matches!(action.fault, Fault::Hold(_) | Fault::Expire(_) | Fault::Flush(_));
+        if self.has_steps && action.fault.chooses_event() {
+            return;
+        }
+        let mut began = Mark::now(sim);
+        let kind = ActionKind::of(&action.fault);
+        let is_declined = kind == ActionKind::Command && step.reason.is_some() && sim.event_count() == began.event + 1;
+        let is_refused = sim.current_action().is_none() || is_declined;
+        let index = sim.history().actions.len() - 1;
+        let attempt = || Arc::new(InjectedFault { mark: began, index, action: action.clone() });
+        let mut actions = Faults::of([&sim.current_action().unwrap_or_else(attempt)]);
+        let shares_account = |last: &mut Arc<ActionAccount>| {
+            !is_refused && last.is_fault_or_repair() && last.kind() == kind && last.began.at == sim.now()
+        };
+        if let Some(last) = self.accounts.pop_if(shares_account) {
+            actions.merge(&last.actions);
+            began = last.began;
+        }
+        let situation = Situation::of(sim);
+        let request = sim.clients().all().map(|(id, it)| (id, it.invoked.1));
+        let first_request = || request.skip_while(|&(_, event)| event < began.event).map(|(id, _)| id).next();
+        let effect = match action.fault {
+            _ if is_refused => Effect::Refused(step.reason),
+            _ if kind == ActionKind::Request => {
+                let Some(first) = first_request() else { return };
+                self.follow_request(sim, &action.fault, first)
+            }
+            _ if let Some(recovery) = Recovery::begin(sim, &actions, &situation) => Effect::Recovery(recovery),
+            _ => Effect::Survived(Watch::begin(sim, &actions, &situation)),
+        };
+        self.accounts.push(Arc::new(ActionAccount { actions, began, effect, situation, harm: None }));
+    }
+
+    fn follow_request(&mut self, sim: &dyn Simulation, fault: &Fault, first: RequestId) -> Effect {
+        let count = match *fault {
+            Fault::Read(..) => return Effect::Read(first, None),
+            Fault::ConcurrentWrites(count, _) => u32::from(count),
+            _ => 1,
+        };
+        let last = first + count - 1;
+        self.writes.extend(WriteTrail::begin(sim, last).map(Arc::new));
+        Effect::Write(first..=last)
+    }
+}
+
+/// Returns whether routine steps can change the account too. `is_latest` says that no fault or repair has followed it.
+fn update(account: &mut Arc<ActionAccount>, sim: &dyn Simulation, step: &Step, is_latest: bool) -> bool {
+    if is_latest
+        && account.is_fault_or_repair()
+        && account.harm.is_none()
+        && let Some(&write) = sim.kernel().harmful_write()
+    {
+        Arc::make_mut(account).harm = Some(write);
+    }
+    let is_open = match &account.effect {
+        Effect::Survived(watch) => !watch.is_over,
+        Effect::Recovery(recovery) => recovery.is_open(),
+        Effect::Read(request, reason) => reason.is_none() && writes::reason_for(sim, *request).is_some(),
+        Effect::Write(_) | Effect::Refused(_) => false,
+    };
+    if !is_open {
+        return false;
+    }
+    let ActionAccount { effect, situation, .. } = Arc::make_mut(account);
+    match effect {
+        Effect::Survived(watch) => watch.update(sim, situation, is_latest),
+        Effect::Recovery(recovery) => recovery.update(sim, step, situation, is_latest),
+        Effect::Read(request, reason) => *reason = writes::reason_for(sim, *request),
+        Effect::Write(_) | Effect::Refused(_) => {}
+    }
+    true
+}

@@ -1,0 +1,113 @@
+//! Waits for the timers that a fault affects, before the fault counts as survived.
+
+use super::ActionKind;
+use super::situation::{Situation, current_leader};
+use crate::accounts::failover::{Faults, Mark};
+use crate::sim::journal::Effect;
+use crate::sim::{Micros, NodeSet, ProcessId, Reason, Simulation};
+
+/// The followers that have given up on a leader that stayed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Challenge {
+    pub mark: Mark,
+    pub nodes: NodeSet,
+    /// Whether none of them reaches the quorum that it would need.
+    pub is_hopeless: bool,
+    /// A voter that has turned one of them down, and why.
+    pub refusal: Option<(ProcessId, Reason)>,
+    /// Whether they all follow the leader again.
+    pub has_returned: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Watch {
+    /// The followers that no longer hear the leader, and whose timers are still running.
+    pub awaited: NodeSet,
+    pub challenge: Option<Challenge>,
+    /// The step that showed the fault to be harmless. `None` while it is watched, or if something else happened first.
+    pub settled: Option<Mark>,
+    pub is_over: bool,
+    until: Micros,
+}
+
+impl Watch {
+    pub(super) fn begin(sim: &dyn Simulation, actions: &Faults, situation: &Situation) -> Watch {
+        let mut watch =
+            Watch { awaited: NodeSet::default(), challenge: None, settled: None, is_over: false, until: sim.now() };
+        let Some(leader) = situation.leader.filter(|&leader| affects_timers(sim, actions, leader)) else {
+            return watch;
+        };
+        if sim.has_node_quorums() {
+            watch.awaited = situation.voters
+                & sim.nodes_where(|node| {
+                    node.is_up() && node.known_leader() == Some(leader) && node.id() != leader && !node.hears(leader)
+                });
+        }
+        let timers = watch.awaited.nodes().filter_map(|node| sim.inspect(node).timer_progress);
+        let latest = sim.now() + sim.failover_rules().longest_timeout();
+        watch.until = timers.map(|timer| timer.due_at).fold(latest, Micros::max);
+        watch
+    }
+
+    pub(super) fn update(&mut self, sim: &dyn Simulation, situation: &mut Situation, is_latest: bool) {
+        let now = Mark::now(sim);
+        if !is_latest || current_leader(sim) != situation.leader {
+            self.is_over = true;
+            return;
+        }
+        let was_waiting = !self.awaited.is_empty();
+        if let Some(leader) = situation.leader {
+            self.record_challenge(sim, leader);
+        }
+        let is_decided = self.challenge.is_some_and(|it| it.is_hopeless && was_waiting) && self.awaited.is_empty();
+        self.is_over = is_decided || now.at >= self.until && sim.accounts().challenger().is_none_or(|it| !it.is_open);
+        self.settled = self.is_over.then_some(now);
+        if self.is_over || !sim.kernel().facts.step.is_routine(sim) {
+            *situation = Situation::of(sim);
+        }
+    }
+
+    fn record_challenge(&mut self, sim: &dyn Simulation, leader: ProcessId) {
+        let now = Mark::now(sim);
+        if let Some(node) = new_challenger(sim).filter(|&node| node != leader) {
+            let first =
+                Challenge { mark: now, nodes: node.into(), is_hopeless: false, refusal: None, has_returned: false };
+            let challenge = self.challenge.get_or_insert(first);
+            challenge.nodes = challenge.nodes | node.into();
+            self.awaited = self.awaited - node.into();
+        }
+        let Some(challenge) = &mut self.challenge else { return };
+        let nodes = challenge.nodes;
+        let refusal =
+            nodes.nodes().find_map(|node| sim.facts().candidacies().latest_of(node)?.refusals.first().copied());
+        challenge.refusal = challenge.refusal.or(refusal);
+        challenge.is_hopeless = sim.has_node_quorums() && nodes.nodes().all(|node| !sim.facts().takes_part(node));
+        challenge.has_returned = nodes.nodes().all(|node| sim.node(node).known_leader() == Some(leader));
+    }
+}
+
+/// The node that has given up on its leader in the current step.
+fn new_challenger(sim: &dyn Simulation) -> Option<ProcessId> {
+    let mut reactions = sim.journal().reactions().rev();
+    let latest = reactions.next().filter(|it| it.mark == Mark::now(sim) && it.suspicion.is_some() && !it.is_settled)?;
+    reactions.find(|it| it.node == latest.node).filter(|it| it.is_settled).map(|it| it.node)
+}
+
+/// Whether the `actions` can keep a message from the leader or its service, or can make a timer run out earlier.
+fn affects_timers(sim: &dyn Simulation, actions: &Faults, leader: ProcessId) -> bool {
+    let kind = actions.all().first().map(|first| ActionKind::of(&first.action.fault));
+    if matches!(kind, Some(ActionKind::Timing | ActionKind::Command)) {
+        return true;
+    }
+    // In a ring, every node passes the heartbeat on.
+    let is_relayed = sim.accounts().rules.relays();
+    let matters = |from: ProcessId, to: ProcessId, effect| match effect {
+        _ if from == ProcessId::Store || to == ProcessId::Store => false,
+        Effect::Stopped => is_relayed || !from.is_node(),
+        _ if sim.has_service() => [from, to].iter().all(|&end| end == leader || !end.is_node()),
+        _ => is_relayed || from == leader || to == leader,
+    };
+    sim.journal().all_impairments().any(|(from, to, it)| {
+        it.fault.as_ref().is_some_and(|fault| actions.contains(fault)) && matters(from, to, it.effect)
+    })
+}

@@ -1,0 +1,95 @@
+//! Puts the accounts of a run in the order in which they are told, and decides which one explains each action.
+
+use super::Accounts;
+use super::actions::ActionAccount;
+use super::failover::{Choice, Failover, Faults, Mark};
+use super::stall::WriteStall;
+use std::borrow::Cow;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Entry<'a> {
+    Failover(&'a Failover),
+    Stall(&'a WriteStall),
+    /// It has only the actions that no failover or stall explains.
+    Action(Cow<'a, ActionAccount>),
+}
+
+impl Entry<'_> {
+    pub fn began(&self) -> Mark {
+        match self {
+            Entry::Failover(failover) => failover.began,
+            Entry::Stall(stall) => stall.began,
+            Entry::Action(account) => account.began,
+        }
+    }
+
+    fn ended(&self) -> Option<Mark> {
+        match self {
+            Entry::Failover(failover) => failover.ended,
+            Entry::Stall(stall) => stall.end.as_ref().map(|end| end.mark),
+            Entry::Action(account) => Some(account.began),
+        }
+    }
+
+    /// The actions that its rows name.
+    pub fn actions(&self) -> Faults {
+        let parts: Vec<&Faults> = match self {
+            Entry::Failover(failover) => {
+                let obstacles = failover.stalls.last().into_iter().flat_map(|it| [&it.faults, &it.repairs]);
+                let defeats = failover.defeats().map(|(attempt, ..)| &attempt.faults);
+                let recovery = failover.win.iter().filter_map(|win| match &win.choice {
+                    Choice::Recovered(repairs) => Some(repairs),
+                    _ => None,
+                });
+                obstacles.chain(defeats).chain(recovery).chain([&failover.cause.faults]).collect()
+            }
+            Entry::Stall(stall) => stall.end.iter().map(|end| &end.repairs).chain([&stall.faults]).collect(),
+            Entry::Action(account) => vec![&account.actions],
+        };
+        let mut all = Faults::default();
+        parts.into_iter().for_each(|faults| all.merge(faults));
+        all
+    }
+}
+
+impl<'a> Accounts<'a> {
+    /// Every account except that of an uneventful first election. The last one answers the latest action, unless a
+    /// failover or a stall has become the news since.
+    ///
+    /// An action belongs to a failover or a stall that names it, unless another fault or repair came between the two.
+    pub fn entries(self) -> Vec<Entry<'a>> {
+        let failovers = self.failovers().iter().filter(|it| !it.is_stall && it.is_eventful());
+        let mut outages: Vec<Entry> = failovers.map(|it| Entry::Failover(it)).collect();
+        outages.extend(self.stalls().map(Entry::Stall));
+        outages.sort_by_key(Entry::began);
+        let mut latest: Vec<Mark> = outages.iter().map(Entry::began).collect();
+        let mut entries = Vec::new();
+        let mut next_change: Option<Mark> = None;
+        for account in self.actions().rev() {
+            let mut own = account.actions.clone();
+            if account.is_fault_or_repair() {
+                let last = own.all().last().map_or(account.began, |it| it.mark);
+                let first = outages.partition_point(|it| it.began() <= account.began).saturating_sub(1);
+                let end = outages.partition_point(|it| next_change.is_none_or(|next| it.began() < next));
+                for (outage, latest) in outages.iter().zip(&mut latest).take(end).skip(first) {
+                    let named = outage.actions();
+                    let is_outlasted = outage.ended().is_some_and(|end| end >= last) || outage.began().at == last.at;
+                    if named.intersects(&own) || is_outlasted {
+                        *latest = last.max(*latest);
+                    }
+                    own = own.without(&named);
+                }
+                next_change = Some(account.began);
+            }
+            if own == account.actions {
+                entries.push(((account.began, false), Entry::Action(Cow::Borrowed(account))));
+            } else if !own.is_empty() {
+                let rest = ActionAccount { actions: own, ..account.clone() };
+                entries.push(((account.began, false), Entry::Action(Cow::Owned(rest))));
+            }
+        }
+        entries.extend(latest.into_iter().map(|mark| (mark, true)).zip(outages));
+        entries.sort_by_key(|&(order, _)| order);
+        entries.into_iter().map(|(_, entry)| entry).collect()
+    }
+}
