@@ -22,6 +22,15 @@ failover-label-win = Wer gewann
 failover-label-missing = Was fehlt
 failover-label-cost = Was es kostete
 failover-label-phases = Wo die Zeit blieb
+account-label-action = Was getan wurde
+account-label-result = Was daraus wurde
+account-label-margin = Die Reserve
+account-label-learned = Was er erfuhr
+account-label-data = Die Daten
+account-label-stored = Wer es speicherte
+account-label-client = Was der Client erfuhr
+account-label-pending = Was noch offen ist
+account-rows = Die Aktion, Schritt für Schritt
 failover-rows = Der Failover, Schritt für Schritt
 failover-show-all = Alle Schritte
 failover-show-less = Weniger
@@ -162,6 +171,13 @@ failover-timed-out-earlier = Timeout bei { $node } schon bei { $time } ms
 failover-reacted = { $node } reagierte zuerst
 failover-continued = { $node } setzte die vorige Wahl fort
 failover-acted = { $node } wartete auf keinen Timeout
+failover-means-shortest = Sein zufälliger Timeout war der kürzeste.
+failover-timeout-length =
+    { $service ->
+        [lock] Die Lease
+        [database] Der Leader-Key
+       *[other] Die Session
+    } gilt { $timeout }.
 failover-means-first-timeout = Sein Timer lief ab, während er keinen Leader hatte.
 failover-means-timeout =
     { $has_connection ->
@@ -177,17 +193,17 @@ failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
 failover-means-stepped-down = Er trat zurück: { $reason }.
 failover-means-expired =
     { $service ->
-        [database] Der Leader-Key ({ $timeout }) lief ab.
-        [lock] Die Lease ({ $timeout }) lief ab.
-        [queue] Die Session von { $leader } ({ $timeout }) lief ab, und die nächste Prüfung löschte den Znode.
-       *[partition] Die Session von { $leader } ({ $timeout }) lief ab.
+        [database] Der Leader-Key lief ab.
+        [lock] Die Lease lief ab.
+        [queue] Die Session von { $leader } lief ab, und die nächste Prüfung löschte den Znode.
+       *[partition] Die Session von { $leader } lief ab.
     }
 failover-means-old-session =
     { $service ->
-        [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ({ $timeout }) ablief.
-       *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ({ $timeout }) ablaufen.
+        [queue] { $leader } war neu gestartet, aber sein alter Znode blieb vorn, bis die alte Session ablief.
+       *[other] { $leader } war neu gestartet, aber erst musste seine alte Session ablaufen.
     }
-failover-means-lapsed = { $node } zählte auf seiner eigenen Uhr { $timeout } herunter und wartete dann auf seine nächste Abfrage.
+failover-means-lapsed = { $node } zählte die Lease auf seiner eigenen Uhr herunter und wartete dann auf seine nächste Abfrage.
 failover-countdown =
     { $service ->
         [lock] Die letzte Änderung der Lease

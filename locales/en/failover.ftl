@@ -1,4 +1,4 @@
-## A failover is told in rows, each with a title and at most two short sentences
+## A failover is told in rows, each with a title and one sentence
 
 # $service is "queue" (ZooKeeper), "partition" (Kafka), "lock" (a lease), "database" (Patroni) or "none".
 failover-service =
@@ -22,6 +22,15 @@ failover-label-win = Who won
 failover-label-missing = What is missing
 failover-label-cost = What it cost
 failover-label-phases = Where the time went
+account-label-action = What was done
+account-label-result = What came of it
+account-label-margin = The margin left
+account-label-learned = What it learned
+account-label-data = The data
+account-label-stored = Who stored it
+account-label-client = What the client heard
+account-label-pending = What is still open
+account-rows = The action, step by step
 failover-rows = The failover, step by step
 failover-show-all = All steps
 failover-show-less = Less
@@ -162,6 +171,13 @@ failover-timed-out-earlier = { $node } had already timed out at { $time } ms
 failover-reacted = { $node } reacted first
 failover-continued = { $node } continued the previous election
 failover-acted = { $node } didn't wait for a timeout
+failover-means-shortest = Its random timeout was the shortest.
+failover-timeout-length =
+    The { $service ->
+        [lock] lease
+        [database] leader key
+       *[other] session
+    } lasts { $timeout }.
 failover-means-first-timeout = Its timer ran out while it had no leader.
 failover-means-timeout =
     { $has_connection ->
@@ -177,17 +193,17 @@ failover-means-ordered = It was told to act at once.
 failover-means-stepped-down = It stepped down: { $reason }.
 failover-means-expired =
     { $service ->
-        [database] The { $timeout } leader key expired.
-        [lock] The { $timeout } lease expired.
-        [queue] { $leader }'s { $timeout } session expired, and the next periodic check deleted its znode.
-       *[partition] { $leader }'s { $timeout } session expired.
+        [database] The leader key expired.
+        [lock] The lease expired.
+        [queue] { $leader }'s session expired, and the next periodic check deleted its znode.
+       *[partition] { $leader }'s session expired.
     }
 failover-means-old-session =
     { $service ->
-        [queue] { $leader } had restarted, but its old znode stayed first until the old { $timeout } session expired.
-       *[other] { $leader } had restarted, but its old { $timeout } session had to expire first.
+        [queue] { $leader } had restarted, but its old znode stayed first until the old session expired.
+       *[other] { $leader } had restarted, but its old session had to expire first.
     }
-failover-means-lapsed = { $node } counted down { $timeout } on its own clock, and then waited for its next check of the lease.
+failover-means-lapsed = { $node } counted the lease down on its own clock, and then waited for its next check.
 failover-countdown =
     The last { $service ->
         [lock] lease update

@@ -2,9 +2,10 @@
 //!
 //! The text itself is in the Fluent catalogs under `locales/`, which `catalog` reads. This crate chooses and combines
 //! messages: it names the ids that the engine emits, describes events and actions, summarizes the state of a run
-//! (`headline`), tells each change of leader (`failover`) and traces causes (`why`).
+//! (`headline`), tells each change of leader (`failover`), answers every other action (`answers`) and traces causes (`why`).
 
 mod action_text;
+pub mod answers;
 mod builtin_scenarios;
 pub mod catalog;
 mod client_reads;

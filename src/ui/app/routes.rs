@@ -4,6 +4,7 @@ use crate::ui::browser::history::{self, Occasion};
 use crate::ui::browser::languages;
 use crate::ui::browser::loading::chunk_macro::{ChunkLoadError, chunk};
 use crate::ui::browser::loading::protocols::load_all_protocols;
+use crate::ui::features::answers::record_actions;
 use crate::ui::features::log_import::log_detection::listen_for_dropped_logs;
 use crate::ui::features::url_loading::load_engines;
 use crate::ui::pages::play::page::DefaultPage;
@@ -49,7 +50,11 @@ async fn load_view(page: PageKind, reopen: Callback<()>) -> Result<ViewFn, Chunk
         PageKind::Lab => lab::page::load_page().await,
         PageKind::Learn => learn::page::load_page().await,
         PageKind::Logs => logs::page::load_page().await,
-        PageKind::Play => play::deep_link::load_page(reopen).await,
+        PageKind::Play => {
+            // Play works without these, and asks for them again.
+            drop(record_actions().await);
+            play::deep_link::load_page(reopen).await
+        }
         PageKind::Search => search::page::load_page().await,
     }
 }

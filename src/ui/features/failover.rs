@@ -1,4 +1,4 @@
-//! The rows that tell the current failover or stall, and the bar that shows where its time went.
+//! The rows that tell the current account, and the bar that shows where the time of a failover went.
 
 use crate::ui::session::Session;
 use conclave_engine::sim::journal::Mark;
@@ -41,8 +41,16 @@ pub fn FailoverRows(session: Session) -> impl IntoView {
         visit.set(Some(Visit { rows, index, event_count: session.with_sim(|sim| sim.event_count()) }));
     });
     let row = move |index| view! { <FailoverRow rows index current on_seek/> };
-    let is_stall = move || rows.with(|rows| rows.iter().any(|row| row.kind == RowKind::Lack));
-    let list_label = move || if is_stall() { t!("stall-rows") } else { t!("failover-rows") };
+    let has_row = move |kind| rows.with(|rows| rows.iter().any(|row| row.kind == kind));
+    let list_label = move || {
+        if has_row(RowKind::Action) {
+            t!("account-rows")
+        } else if has_row(RowKind::Lack) {
+            t!("stall-rows")
+        } else {
+            t!("failover-rows")
+        }
+    };
     let toggle_label = move || if is_expanded.get() { t!("failover-show-less") } else { t!("failover-show-all") };
     view! {
         <Show when=move || rows.with(|rows| !rows.is_empty())>

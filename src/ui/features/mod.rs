@@ -1,8 +1,10 @@
 //! The views and actions that pages are built from.
 
+pub mod answers;
 pub mod cluster_setup;
 pub mod code_editor;
 pub mod counterexamples;
+mod earlier_accounts;
 pub mod event_log;
 pub mod experiments;
 pub mod failover;

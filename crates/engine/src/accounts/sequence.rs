@@ -53,12 +53,12 @@ impl Entry<'_> {
 }
 
 impl<'a> Accounts<'a> {
-    /// Every account except that of an uneventful first election. The last one answers the latest action, unless a
+    /// Every account except that of an uneventful first election without faults. The last one answers the latest action, unless a
     /// failover or a stall has become the news since.
     ///
     /// An action belongs to a failover or a stall that names it, unless another fault or repair came between the two.
     pub fn entries(self) -> Vec<Entry<'a>> {
-        let failovers = self.failovers().iter().filter(|it| !it.is_stall && it.is_eventful());
+        let failovers = self.failovers().iter().filter(|it| !it.is_stall);
         let mut outages: Vec<Entry> = failovers.map(|it| Entry::Failover(it)).collect();
         outages.extend(self.stalls().map(Entry::Stall));
         outages.sort_by_key(Entry::began);
@@ -88,7 +88,11 @@ impl<'a> Accounts<'a> {
                 entries.push(((account.began, false), Entry::Action(Cow::Owned(rest))));
             }
         }
-        entries.extend(latest.into_iter().map(|mark| (mark, true)).zip(outages));
+        let is_told = |(latest, outage): &(Mark, Entry)| match outage {
+            Entry::Failover(failover) => failover.is_eventful() || *latest > failover.began,
+            _ => true,
+        };
+        entries.extend(latest.into_iter().zip(outages).filter(is_told).map(|(mark, outage)| ((mark, true), outage)));
         entries.sort_by_key(|&(order, _)| order);
         entries.into_iter().map(|(_, entry)| entry).collect()
     }

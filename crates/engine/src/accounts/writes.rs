@@ -275,7 +275,11 @@ impl<'a> Accounts<'a> {
     /// The writes that the user or the script has sent to a replicated log or database, oldest first. Of concurrent
     /// writes, only the last is here. The app's requests are in `Facts::app`.
     pub fn writes(self) -> impl DoubleEndedIterator<Item = &'a WriteTrail> + Clone {
-        self.action_log().map_or(&[][..], |log| &log.writes).iter().map(Arc::as_ref)
+        self.action_log()
+            .filter(|_| self.sim.replicates_writes())
+            .map_or(&[][..], |log| &log.writes)
+            .iter()
+            .map(Arc::as_ref)
     }
 
     pub fn write(self, request: RequestId) -> Option<&'a WriteTrail> {

@@ -127,6 +127,14 @@ impl Player {
         self.step_origin = step_origin;
     }
 
+    /// Simulates the run again up to the current moment, for accounts that were registered after its first action.
+    pub fn replay(&mut self) {
+        let current = self.moment();
+        self.checkpoints.discard_after(0);
+        self.seek_step(current.steps);
+        self.simulation.advance_to(current.at);
+    }
+
     /// The data for drawing the timeline: node roles and messages, as far as the run has been played.
     pub fn timeline(&self) -> &TimelineIndex {
         &self.timeline

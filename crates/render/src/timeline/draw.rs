@@ -8,6 +8,7 @@ use super::row_numbers::{note_scale, number_failover, number_stall};
 use super::{lanes, markers, messages, write_outages};
 use crate::anchor::Anchor;
 use crate::model::motion::is_between_steps;
+use conclave_engine::accounts::Entry;
 use conclave_engine::playback::Milestone;
 use conclave_engine::playback::timeline::{LaneState, Lanes, Span, TimelineIndex};
 use conclave_engine::sim::cluster::term_and_role::RoleState;
@@ -114,7 +115,9 @@ pub fn draw_numbered_overview(scene: &TimelineScene<'_>) -> DisplayList {
     if scene.layout.knots.is_empty() || is_between_steps(scene.sim) {
         return list;
     }
-    if let Some(stall) = scene.sim.accounts().current_stall() {
+    if matches!(scene.sim.accounts().entries().last(), Some(Entry::Action(_))) {
+        note_scale(scene, &mut list);
+    } else if let Some(stall) = scene.sim.accounts().current_stall() {
         number_stall(scene, stall, &mut list);
     } else if let Some(told) = scene.sim.accounts().current_failover()
         && let Some(played) =

@@ -51,10 +51,12 @@ impl OpenRun {
             self.set_playing(true);
         }
         self.refresh(Changes::all());
-        // The first row of a failover or a stall has already named its fault.
+        // The first row of an account has already named the action.
         let accounts = self.sim().accounts();
         let began = accounts.latest_failover().map(|it| it.began).max(accounts.current_stall().map(|it| it.began));
-        if self.is_captioned || began.is_none_or(|began| began.event < first_event) {
+        let answer = self.headline.account.as_ref().filter(|it| it.is_answer()).and_then(|it| it.rows[0].mark);
+        let is_answered = answer.is_some_and(|mark| mark.at == self.now());
+        if self.is_captioned || !is_answered && began.is_none_or(|began| began.event < first_event) {
             self.announce(t!("announce-user-action", action = applied.join(", ")));
         }
         if self.player.branch_number() != branch

@@ -1,9 +1,10 @@
-//! Describes failovers, stalls and single events for screen readers.
+//! Describes accounts and single events for screen readers.
 
 use super::{OpenRun, Outcome};
 use conclave_engine::playback::{Milestone, MilestoneKind};
 use conclave_engine::sim::{EventId, MILLISECOND};
 use conclave_text::failover::{Row, RowKind, tell, tell_stall};
+use conclave_text::headline::Headline;
 use conclave_text::{describe_event, t, with_names};
 use std::ops::Range;
 
@@ -29,6 +30,31 @@ impl OpenRun {
         };
         if !sentences.is_empty() {
             self.update.outcomes.push(Outcome::Announcement(sentences.join(" ")));
+        }
+    }
+
+    /// Announces the rows that the `next` headline adds to the answer to an action, and its title once it has one.
+    pub(super) fn announce_answer(&mut self, next: &Headline) {
+        let Some(account) = next.account.as_ref().filter(|it| it.is_answer()) else { return };
+        let shown = self
+            .headline
+            .account
+            .as_ref()
+            .filter(|it| it.rows.first().map(|row| row.mark) == Some(account.rows[0].mark));
+        let is_known = |row: &Row| {
+            shown.is_some_and(|shown| {
+                shown
+                    .rows
+                    .iter()
+                    .any(|it| it.kind == row.kind && (it.title == row.title || row.kind == RowKind::Stored))
+            })
+        };
+        let mut sentences: Vec<String> = account.rows.iter().filter(|row| !is_known(row)).map(Row::in_full).collect();
+        let is_new_title = shown.is_none_or(|shown| shown.outcome != account.outcome);
+        sentences.extend(account.outcome.as_ref().filter(|_| is_new_title).map(|title| format!("{title}.")));
+        if !sentences.is_empty() && (self.is_playing || account.rows[0].mark.is_some_and(|mark| mark.at == self.now()))
+        {
+            self.announce(sentences.join(" "));
         }
     }
 

@@ -39,7 +39,7 @@ use conclave_engine::scenarios::{Caption, Figure};
 use conclave_engine::sim::{Changes, EventId, Micros, ProcessId, Simulation};
 use conclave_formats::{FIGURE_8_OUTCOMES, Setup};
 use conclave_render::story::{Hold, default_speed};
-use conclave_text::headline::Headline;
+use conclave_text::headline::{Headline, headline};
 use conclave_text::{Words, t};
 use frame_throttle::FrameThrottle;
 use step_mode::StepMode;
@@ -62,6 +62,8 @@ pub struct OpenRun {
     milestone_filter: Option<MilestoneFilter>,
     is_captioned: bool,
     headline: Headline,
+    /// Describes the run. Play replaces it with a function that answers each action.
+    describe: fn(&Words, &dyn Simulation) -> Headline,
     edits: EditHistory,
     undo_groups: UndoGroups,
     /// Screen readers have already been told about the elections and new leaders before this event.
@@ -91,6 +93,7 @@ impl OpenRun {
             milestone_filter: None,
             is_captioned: false,
             headline: Headline::default(),
+            describe: headline,
             edits: EditHistory::default(),
             undo_groups: UndoGroups::default(),
             announced_until: 0,

@@ -3,7 +3,8 @@
 use super::OpenRun;
 use super::frame_throttle::BETWEEN_FRAMES;
 use conclave_engine::sim::Changes;
-use conclave_text::headline::{Headline, Severity, headline};
+use conclave_text::answers::answer;
+use conclave_text::headline::{Headline, Severity};
 use conclave_text::t;
 
 /// The effects of the commands since the last [`OpenRun::take_update`].
@@ -64,6 +65,15 @@ impl OpenRun {
         }
     }
 
+    /// Makes the headline answer each action from now on.
+    pub fn answer_actions(&mut self) {
+        self.describe = answer;
+        if self.sim().accounts().has_missed_actions() {
+            self.player.replay();
+        }
+        self.refresh(Changes::all());
+    }
+
     pub(crate) fn announce(&mut self, text: String) {
         self.update.outcomes.push(Outcome::Announcement(text));
     }
@@ -100,7 +110,8 @@ impl OpenRun {
     }
 
     fn update_headline(&mut self) {
-        let next = if self.is_captioned { Headline::default() } else { headline(&self.words(), self.sim()) };
+        let next = if self.is_captioned { Headline::default() } else { (self.describe)(&self.words(), self.sim()) };
+        self.announce_answer(&next);
         if next.severity > self.headline.severity {
             let warning = t!("announce-warning", title = next.title, detail = next.details);
             self.update.outcomes.push(Outcome::Alert(warning));

@@ -23,6 +23,17 @@ pub(super) fn describe_write_cost(cost: &WriteCost) -> Option<String> {
     Some(t!("failover-cost-writes", time = format_duration(time.filter(|&time| time > 0)?), is_total))
 }
 
+/// The first of the `facts` is the title. A row has at most one time, so a second of the `timed` facts goes to Details.
+pub(super) fn cost_row(mark: Mark, mut facts: Vec<String>, timed: &[String]) -> Row {
+    let title = facts.remove(0);
+    let shown = facts.iter().position(|fact| !timed.contains(&title) || !timed.contains(fact));
+    let text = shown.map(|position| facts.remove(position));
+    Row {
+        more: facts,
+        ..Row::new(RowKind::Cost, Some(mark), title.trim_end_matches('.').to_owned(), Vec::from_iter(text))
+    }
+}
+
 fn with_missed_runs(outage: Option<String>, count: u64) -> Option<String> {
     let missed = t!("failover-cost-missed-runs", count);
     match outage {
@@ -61,6 +72,7 @@ impl Teller<'_> {
         let stall = accounts.stall_after(self.failover);
         let is_routine = facts.is_empty() && cost.overwritten.is_none() && stall.is_none_or(|it| it.end.is_some());
         let after_title = facts.len().max(1);
+        let first_timed = facts.len();
         facts.extend(with_missed_runs(self.describe_outage(&cost), cost.missed_runs));
         facts.extend(stall.map(|stall| {
             let Some(end) = stall.period().until else { return t!("failover-cost-stalled").into() };
@@ -72,6 +84,7 @@ impl Teller<'_> {
         if facts.is_empty() {
             facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
         }
+        let mut timed = facts[first_timed..].to_vec();
         if !self.failover.other_winners.is_empty() {
             let mut faults = Faults::default();
             self.failover.other_winners.iter().for_each(|other| faults.merge(&other.faults));
@@ -90,9 +103,14 @@ impl Teller<'_> {
             ),
             None => t!("failover-cost-discarded", node = entries.node, count = entries.count),
         }));
-        facts.extend(self.describe_old_leader(&cost));
+        let old_leader = self.describe_old_leader(&cost);
+        if cost.ended_overlap.is_some() || cost.lingering.is_some_and(|old| old.until.is_some()) {
+            timed.extend(old_leader.clone());
+        }
+        facts.extend(old_leader);
         facts.extend(self.describe_skew(&self.failover.countdown.deadline_skewed_by));
         if self.sim.facts().last_fault_at() <= mark.at {
+            timed.extend(describe_write_latency(self.sim));
             facts.extend(describe_write_latency(self.sim));
         }
         if let Some(promotion) = cost.promotion.filter(|promotion| !promotion.loses_writes() && cost.lost_writes == 0) {
@@ -102,8 +120,10 @@ impl Teller<'_> {
                 synchronous = promotion.winner.is_synchronous
             ));
         }
-        let title = facts.remove(0).trim_end_matches('.').to_owned();
-        Some(Row { is_alarming, is_routine, ..Row::new(RowKind::Cost, Some(mark), title, facts) })
+        if stall.is_some_and(|it| it.end.is_none()) {
+            timed.retain(|fact| fact != t!("failover-cost-stalled"));
+        }
+        Some(Row { is_alarming, is_routine, ..cost_row(mark, facts, &timed) })
     }
 
     /// The step since which the cost is known: the failover has ended, and writes have resumed or run into a stall.

@@ -44,8 +44,9 @@ impl Teller<'_> {
             sentence_case(&title),
             vec![
                 self.describe_head_start(detection).unwrap_or_default(),
-                self.describe_countdown(detection).unwrap_or_default(),
                 self.describe_means(detection),
+                self.describe_timeout(detection).unwrap_or_default(),
+                self.describe_countdown(detection).unwrap_or_default(),
                 self.describe_skew(&self.failover.countdown.skewed_by).unwrap_or_default(),
             ],
         ))
@@ -60,6 +61,12 @@ impl Teller<'_> {
             _ => t!("failover-missed-earlier", node, leader = self.old_leader()),
         };
         Some(t!("failover-result-of", faults, clause))
+    }
+
+    /// The length of the lease or session, which the row's own sentence leaves out.
+    fn describe_timeout(&self, detection: Detection) -> Option<String> {
+        let timeout = detection.means.timeout().filter(|_| self.sim.has_service())?;
+        Some(t!("failover-timeout-length", service = self.service, timeout = format_duration(timeout)))
     }
 
     /// Accounts for the difference between the timeout and the wait.
@@ -90,8 +97,8 @@ impl Teller<'_> {
     fn describe_means(&self, detection: Detection) -> String {
         let leader = self.old_leader();
         let service = self.service;
-        let timeout = format_duration(detection.means.timeout().unwrap_or(0));
         match detection.means {
+            _ if self.failover.countdown.was_shortest => t!("failover-means-shortest").into(),
             Means::Leaderless(_) => t!("failover-means-first-timeout").into(),
             Means::Timeout(_) if let Some(own) = self.words.find("failover.timeout") => own.into(),
             Means::Timeout(_) => t!("failover-means-timeout", has_connection = self.sim.uses_connections()),
@@ -106,9 +113,9 @@ impl Teller<'_> {
             Means::SteppedDown(cause) => {
                 t!("failover-means-stepped-down", reason = describe_cause(self.words, self.sim, cause))
             }
-            Means::Expired(_) => t!("failover-means-expired", service, leader, timeout),
-            Means::OldSessionExpired(_) => t!("failover-means-old-session", service, leader, timeout),
-            Means::LeaseLapsed(_) => t!("failover-means-lapsed", node = detection.process, timeout),
+            Means::Expired(_) => t!("failover-means-expired", service, leader),
+            Means::OldSessionExpired(_) => t!("failover-means-old-session", service, leader),
+            Means::LeaseLapsed(_) => t!("failover-means-lapsed", node = detection.process),
             Means::Vacant => t!("failover-means-vacant", service, leader),
             Means::OwnLease => t!("failover-means-own-lease").into(),
             Means::Rebalance => t!("failover-means-rebalance").into(),

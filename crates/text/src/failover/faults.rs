@@ -11,7 +11,7 @@ use conclave_engine::sim::{Action, Fault, Initiator, MessageSelector, Micros, No
 /// More kinds of fault than this are only counted. Details lists them.
 const MAX_CLAUSES: usize = 3;
 
-pub(super) struct FaultNamer<'a> {
+pub(crate) struct FaultNamer<'a> {
     pub words: &'a Words,
     pub sim: &'a dyn Simulation,
     /// The leader that the account is about.

@@ -20,9 +20,7 @@ use crate::names::Names;
 use crate::t;
 use conclave_engine::accounts::failover::{Choice, Failover, Faults, Mark, Means};
 use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
-use faults::FaultNamer;
-
-const MAX_ROW_WORDS: usize = 45;
+pub(crate) use faults::FaultNamer;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RowKind {
@@ -38,6 +36,19 @@ pub enum RowKind {
     Outlook,
     End,
     Cost,
+    /// The action that an account of its own begins with.
+    Action,
+    /// Why the leader stayed, or why nothing changed.
+    Result,
+    Margin,
+    /// What a returning node learned.
+    Learned,
+    /// What was fetched, discarded or lost.
+    Data,
+    Stored,
+    Client,
+    /// What an action's account is still waiting for.
+    Pending,
 }
 
 impl RowKind {
@@ -53,6 +64,14 @@ impl RowKind {
             RowKind::Outlook => t!("stall-label-outlook"),
             RowKind::End => t!("stall-label-end"),
             RowKind::Cost => t!("failover-label-cost"),
+            RowKind::Action => t!("account-label-action"),
+            RowKind::Result => t!("account-label-result"),
+            RowKind::Margin => t!("account-label-margin"),
+            RowKind::Learned => t!("account-label-learned"),
+            RowKind::Data => t!("account-label-data"),
+            RowKind::Stored => t!("account-label-stored"),
+            RowKind::Client => t!("account-label-client"),
+            RowKind::Pending => t!("account-label-pending"),
         }
     }
 }
@@ -72,7 +91,7 @@ pub struct Row {
     /// The step that the row is about. `None` while the row only says what the cluster is waiting for.
     pub mark: Option<Mark>,
     pub title: String,
-    /// At most two sentences.
+    /// At most one sentence.
     pub text: String,
     /// Set if `text` is a counter.
     pub counter: Option<Counter>,
@@ -85,16 +104,15 @@ pub struct Row {
 }
 
 impl Row {
-    /// Shows the first two `sentences` that aren't empty, or only one if they are long.
-    fn new(kind: RowKind, mark: Option<Mark>, title: String, mut sentences: Vec<String>) -> Row {
+    /// Shows the first of the `sentences` that isn't empty, and keeps the rest for Details.
+    pub(crate) fn new(kind: RowKind, mark: Option<Mark>, title: String, mut sentences: Vec<String>) -> Row {
         sentences.retain(|sentence| !sentence.is_empty());
-        let length: usize = sentences.iter().take(2).map(|sentence| sentence.split(' ').count()).sum();
-        let more = sentences.split_off(sentences.len().min(if length > MAX_ROW_WORDS { 1 } else { 2 }));
+        let more = sentences.split_off(sentences.len().min(1));
         Row {
             kind,
             mark,
             title,
-            text: join_sentences(&sentences),
+            text: sentences.pop().unwrap_or_default(),
             counter: None,
             more,
             is_alarming: false,
@@ -113,7 +131,7 @@ impl Row {
     }
 }
 
-/// A failover or a stall in words.
+/// A failover, a stall or another action in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Account {
     /// Such as "N3 took over after 880 ms". [`tell`] leaves it out until the failover has ended.
@@ -125,7 +143,7 @@ pub struct Account {
 
 impl Account {
     /// Applies the scenario's names.
-    fn new(sim: &dyn Simulation, outcome: Option<String>, mut rows: Vec<Row>) -> Account {
+    pub(crate) fn new(sim: &dyn Simulation, outcome: Option<String>, mut rows: Vec<Row>) -> Account {
         let names = Names::from_sim(sim);
         for row in &mut rows {
             for text in [&mut row.title, &mut row.text].into_iter().chain(&mut row.more) {
@@ -138,6 +156,11 @@ impl Account {
     /// The phases as running text.
     pub fn describe_phases(&self) -> String {
         join_sentences(&self.phases.iter().map(|phase| format!("{}.", phase.text)).collect::<Vec<_>>())
+    }
+
+    /// Whether it answers an action that no failover or stall explains.
+    pub fn is_answer(&self) -> bool {
+        self.rows.first().is_some_and(|row| row.kind == RowKind::Action)
     }
 
     pub fn row(&self, kind: RowKind) -> Option<&Row> {
@@ -178,7 +201,7 @@ pub(crate) fn service_kind(sim: &dyn Simulation) -> &'static str {
     }
 }
 
-fn service_name(sim: &dyn Simulation) -> String {
+pub(crate) fn service_name(sim: &dyn Simulation) -> String {
     // Names replace the general phrase, but not a product's name.
     t!("failover-service", service = if sim.labels().service.is_some() { "named" } else { service_kind(sim) })
 }

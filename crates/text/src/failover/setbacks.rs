@@ -72,10 +72,6 @@ impl Teller<'_> {
                 }
             }
         }
-        // A row shows two sentences. They go in order of time, unless the first has to introduce a fault.
-        if matches!(told[..], [(first, _), (second, _), ..] if first.faults.is_empty() && second.began < first.began) {
-            sentences.swap(0, 1);
-        }
         sentences.dedup();
         sentences
     }

@@ -1,6 +1,6 @@
 //! Tells a stall, in which the leader stays but no write can commit, in rows like those of a failover.
 
-use super::cost::describe_write_cost;
+use super::cost::{cost_row, describe_write_cost};
 use super::faults::FaultNamer;
 use super::{Account, Row, RowKind};
 use crate::formatting::{format_duration, format_node_set, printed_span};
@@ -100,8 +100,8 @@ impl StallTeller<'_> {
         let system = system::cost(self.sim, scope, None);
         let is_alarming = system.damage.is_some();
         let outage = describe_write_cost(&self.sim.accounts().write_cost(scope));
-        let mut facts: Vec<String> = system.damage.into_iter().chain(outage).chain(system.delays).collect();
-        let title = (!facts.is_empty()).then(|| facts.remove(0))?.trim_end_matches('.').to_owned();
-        Some(Row { is_alarming, is_routine: !is_alarming, ..Row::new(RowKind::Cost, Some(mark), title, facts) })
+        let timed: Vec<String> = outage.into_iter().chain(system.delays).collect();
+        let facts: Vec<String> = system.damage.into_iter().chain(timed.clone()).collect();
+        (!facts.is_empty()).then(|| Row { is_alarming, is_routine: !is_alarming, ..cost_row(mark, facts, &timed) })
     }
 }

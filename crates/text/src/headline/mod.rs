@@ -11,6 +11,7 @@ mod violations;
 pub use crate::connectivity::{is_isolated_candidate, reachable_voters};
 pub use links::describe_cuts;
 pub use notes::{cluster_notes, describe_replication};
+pub(crate) use reads::has_checked_reads;
 pub use regions::describe_region_failures;
 pub use status::{leader_title, status_title};
 pub use violations::describe_violation;

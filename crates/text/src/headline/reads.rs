@@ -21,7 +21,7 @@ pub(super) fn has_fresh_read(sim: &dyn Simulation) -> bool {
 }
 
 /// Whether the run has client reads, and few enough requests for the headline to check them for staleness.
-fn has_checked_reads(sim: &dyn Simulation) -> bool {
+pub(crate) fn has_checked_reads(sim: &dyn Simulation) -> bool {
     let clients = sim.clients();
     clients.count() <= MAX_CHECKED_REQUESTS && clients.all().any(|(_, request)| request.is_read)
 }

@@ -1,10 +1,12 @@
 //! Expands each row of a failover or a stall into the events and the rules behind it.
 
+use super::Explanation;
 use super::explainer::{Explainer, Section, message_of};
 use super::state_rules::RuleTopic;
 use crate::failover::{Account, Row, RowKind, tell, tell_stall};
 use crate::headline::cluster_notes;
 use crate::lookup::Words;
+use crate::names::Names;
 use crate::t;
 use conclave_engine::accounts::failover::{Failover, Faults, Mark};
 use conclave_engine::accounts::stall::WriteStall;
@@ -27,6 +29,27 @@ pub(super) fn stall_sections(words: &Words, sim: &dyn Simulation, stall: &WriteS
         }
         _ => {}
     })
+}
+
+/// Explains the `account` that answers an action, with the step behind each of its rows.
+pub fn explain_answer(words: &Words, sim: &dyn Simulation, account: &Account) -> Explanation {
+    let mut sections = expand_rows(words, sim, account, true, &|explainer, row| {
+        let Some(mark) = row.mark.filter(|_| !matches!(row.kind, RowKind::Result | RowKind::Margin)) else { return };
+        explainer.add_step(mark);
+        if row.kind != RowKind::Action {
+            explainer.trace_causes(Some(mark.event));
+        }
+    });
+    let names = Names::from_sim(sim);
+    let began = account.rows.first().and_then(|row| row.mark).unwrap_or_default();
+    for section in &mut sections {
+        section.text = names.apply(std::mem::take(&mut section.text));
+        section.steps.retain(|step| step.event.is_none_or(|event| event >= began.event));
+        for text in section.steps.iter_mut().flat_map(|step| &mut step.statements) {
+            *text = names.apply(std::mem::take(text));
+        }
+    }
+    Explanation { question: t!("why-question-generic").into(), summary: Vec::new(), steps: Vec::new(), sections }
 }
 
 fn expand_rows(
@@ -79,7 +102,7 @@ impl Explainer<'_> {
                 failover.leading_attempt().into_iter().for_each(|attempt| self.add_step(attempt.began))
             }
             (RowKind::Cost, _) => self.expand_cost(failover),
-            (RowKind::Detection, None) | (RowKind::Lack | RowKind::Outlook | RowKind::End, _) => {}
+            _ => {}
         }
     }
 

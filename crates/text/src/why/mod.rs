@@ -18,5 +18,6 @@ mod state_rules;
 mod summary;
 
 pub use explainer::{Explanation, Section, Step};
+pub use failover::explain_answer;
 pub use invariants::describe_checks;
 pub use question::{Question, explain, node_questions, question_text, run_question};

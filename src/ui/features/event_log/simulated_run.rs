@@ -5,8 +5,9 @@ use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use conclave_engine::sim::{EventId, Micros};
+use conclave_text::headline::Severity;
 use conclave_text::messages::panels;
-use conclave_text::why::{Explanation, Question, explain};
+use conclave_text::why::{Explanation, Question, explain, explain_answer};
 use conclave_text::{EventLine, Topic, describe_event, format_instant, t};
 use leptos::prelude::*;
 
@@ -84,6 +85,12 @@ impl EventProvider for SimulatedRun {
     }
 
     fn explain(self, question: Question) -> Explanation {
-        self.session.with_sim(|sim| explain(&self.session.words(), sim, question))
+        let words = self.session.words();
+        let headline = self.session.headline().get_untracked();
+        let answer = headline.account.filter(|it| it.is_answer() && headline.severity < Severity::Corruption);
+        self.session.with_sim(|sim| match answer.filter(|_| question == Question::Headline && sim.elects_leader()) {
+            Some(account) => explain_answer(&words, sim, &account),
+            None => explain(&words, sim, question),
+        })
     }
 }

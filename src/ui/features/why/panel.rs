@@ -13,6 +13,7 @@ use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::{EventId, Simulation};
 use conclave_state::selection::Selection;
+use conclave_text::headline::Headline;
 use conclave_text::why::{Explanation, Question, Section, Step, node_questions, question_text, run_question};
 use conclave_text::{RuleText, t};
 use leptos::html;
@@ -35,10 +36,12 @@ pub fn WhyPanel(session: Session) -> impl IntoView {
             session.announcer().announce(&session.with_sim(|sim| question_text(&session.words(), sim, question)));
         }
     });
-    // The account of a failover follows the run, but stays as it is while the user seeks through its events.
+    // An account follows the run, but stays as it is while the user seeks through its events.
     let progress = Memo::new(move |shown: Option<&EventId>| {
         let is_account = matches!(overlays.question.get(), Some(Question::Headline | Question::Failover));
-        let current = if is_account { session.with_sim_tracked(progress_of) } else { 0 };
+        let rows = |headline: &Headline| headline.account.as_ref()?.rows.iter().filter_map(|row| row.mark).max();
+        let latest_row = || session.headline().with(rows).map_or(0, |mark| mark.event);
+        let current = if is_account { session.with_sim_tracked(progress_of).max(latest_row()) } else { 0 };
         shown.filter(|_| is_account && !session.playing().get()).map_or(current, |&shown| current.max(shown))
     });
     let footer = move |explanation: &Explanation| follow_ups(session, &explanation.question).into_any();

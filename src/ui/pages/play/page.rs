@@ -11,6 +11,7 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::spawn;
+use crate::ui::features::answers::load_answers;
 use crate::ui::features::cluster_setup::pickers::Pickers;
 use crate::ui::features::code_editor::{CodePanelOutput, LazyCodePanel};
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
@@ -193,6 +194,7 @@ chunk! { controls:
         for event in ["pointerover", "keydown", "click"] {
             add_window_listener(event, move || needs_autosave.set_if_changed(true));
         }
+        let needs_answers = Signal::derive(move || needs_autosave.get() || session.undoable_action().with(Option::is_some));
         RulesDialogState::provide();
         SearchDialogState::provide();
         let importer = Importer::new(session, ImportTarget::CurrentRun);
@@ -203,7 +205,11 @@ chunk! { controls:
         Callback::new(move |region| match region {
             Region::Alerts => view! { <AlertBar/> }.into_any(),
             Region::Editor => view! { <LazyCodePanel session on_open_file output=code/> }.into_any(),
-            Region::Pickers => view! { <Pickers session/> }.into_any(),
+            Region::Pickers => view! {
+                <Pickers session/>
+                <Lazy when=needs_answers load=move || load_answers(session)/>
+            }
+            .into_any(),
             Region::Failover => view! { <FailoverRows session/> }.into_any(),
             Region::Hint => view! {
                 <Hint session introduces=is_default_route has_replay=set_hint_has_replay shows_answers/>

@@ -9,7 +9,7 @@ mod watch;
 pub use reader::register;
 pub use recovery::Recovery;
 pub use situation::{Basis, Situation};
-pub use watch::{Challenge, Watch};
+pub use watch::{Challenge, Reach, Watch};
 
 use super::Accounts;
 use super::failover::{Faults, Mark};
@@ -89,6 +89,11 @@ impl ActionAccount {
 impl<'a> Accounts<'a> {
     pub(super) fn action_log(self) -> Option<&'a ActionLog> {
         self.sim.kernel().facts.action_reader.as_ref()?.findings().downcast_ref()
+    }
+
+    /// Whether the run has actions from before their accounts were [registered](register).
+    pub fn has_missed_actions(self) -> bool {
+        self.sim.history().actions.len() > self.action_log().map_or(0, |log| log.action_count)
     }
 
     /// An account for every action in order, including those that a failover or a stall explains.

@@ -21,6 +21,7 @@ pub fn register() {
 pub(in crate::accounts) struct ActionLog {
     pub accounts: Vec<Arc<ActionAccount>>,
     pub writes: Vec<Arc<WriteTrail>>,
+    pub action_count: usize,
     /// Whether the user has gone step by step. A step only chooses the next event, and has its own explanation.
     has_steps: bool,
 }
@@ -29,6 +30,7 @@ impl Reader for ActionLog {
     fn read(&mut self, sim: &dyn Simulation) -> bool {
         let step = &sim.kernel().facts.step;
         if step.is_action() {
+            self.action_count += 1;
             self.open(sim, step);
         }
         let mut is_attentive = writes::follow(&mut self.writes, sim, step);

@@ -20,10 +20,8 @@ pub struct Recovery {
     pub caught_up: Option<Mark>,
     /// How one of them gave up a leadership that it had lost while it was away.
     pub step_down: Option<StepDown>,
-    /// The most committed entries that one of them lacked at first.
-    pub missed_entries: usize,
-    /// The most entries that one of them has had to discard.
-    pub discarded_entries: u64,
+    /// The first time that one of them had to discard log entries, and how many.
+    pub truncation: Option<(Mark, ProcessId, u64)>,
     /// When it was complete, or a later action stopped or cut off one of the nodes again.
     pub ended: Option<Mark>,
     heard: NodeSet,
@@ -41,12 +39,10 @@ impl Recovery {
         let returned = ends.filter(|&(node, peer)| node.is_node() && (node == peer || is_needed(peer)));
         let mut nodes: NodeSet = returned.map(|(node, _)| node).filter(|&node| sim.node(node).is_up()).collect();
         nodes = nodes - situation.leader.into_iter().collect();
-        let missed = |node| situation.leader.map_or(0, |leader| missing_entries(sim, node, leader));
         (sim.elects_leader() && !nodes.is_empty()).then(|| Recovery {
             nodes,
             searching: nodes,
             behind: if sim.replicates_writes() { nodes } else { NodeSet::default() },
-            missed_entries: nodes.nodes().map(missed).max().unwrap_or(0),
             ..Recovery::default()
         })
     }
@@ -99,7 +95,7 @@ impl Recovery {
                 Note::TransactionsTruncated { count, .. } | Note::RecordsTruncated { count } => count,
                 _ => continue,
             };
-            self.discarded_entries = self.discarded_entries.max(count);
+            self.truncation = self.truncation.or(Some((now, node, count)).filter(|_| count > 0));
         }
     }
 

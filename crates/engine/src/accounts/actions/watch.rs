@@ -19,8 +19,49 @@ pub struct Challenge {
     pub has_returned: bool,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// The nodes and links that a fault has hit, as they concern the leader.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Reach {
+    pub stopped: NodeSet,
+    /// The nodes that lost their link to the leader, if the algorithm uses that link.
+    pub from_leader: NodeSet,
+    pub from_service: NodeSet,
+    /// Whether the leader lost its link to a store or an app that it works with.
+    pub cuts_store: bool,
+    /// Whether it cut links, but only ones that the leader doesn't need.
+    pub cuts_others: bool,
+}
+
+impl Reach {
+    fn of(sim: &dyn Simulation, actions: &Faults, leader: ProcessId) -> Reach {
+        let mut reach = Reach::default();
+        let uses_peers = !sim.has_service() || sim.replicates_writes();
+        let mut is_needed = sim.accounts().rules.relays();
+        let own =
+            sim.journal().all_impairments().filter(|(.., it)| it.fault.as_ref().is_some_and(|it| actions.contains(it)));
+        for (from, to, impairment) in own {
+            let (node, peer) = if to == leader || !from.is_node() { (to, from) } else { (from, to) };
+            reach.cuts_others |= impairment.effect == Effect::Cut;
+            match (impairment.effect, peer) {
+                (Effect::Stopped, ProcessId::Node(_)) => reach.stopped = reach.stopped | peer.into(),
+                (Effect::Cut, ProcessId::Store) => {
+                    reach.cuts_store |= node == leader && (sim.has_workload() || sim.has_system())
+                }
+                (Effect::Cut, ProcessId::Server(_)) if node.is_node() && !sim.facts().reaches_working_server(node) => {
+                    reach.from_service = reach.from_service | node.into();
+                }
+                (Effect::Cut, ProcessId::Server(_)) => is_needed |= node == leader || !node.is_node(),
+                (Effect::Cut, _) if node == leader && uses_peers => reach.from_leader = reach.from_leader | peer.into(),
+                _ => {}
+            }
+        }
+        Reach { cuts_others: reach.cuts_others && !is_needed, ..reach }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Watch {
+    pub reach: Reach,
     /// The followers that no longer hear the leader, and whose timers are still running.
     pub awaited: NodeSet,
     pub challenge: Option<Challenge>,
@@ -32,8 +73,8 @@ pub struct Watch {
 
 impl Watch {
     pub(super) fn begin(sim: &dyn Simulation, actions: &Faults, situation: &Situation) -> Watch {
-        let mut watch =
-            Watch { awaited: NodeSet::default(), challenge: None, settled: None, is_over: false, until: sim.now() };
+        let reach = situation.leader.map(|leader| Reach::of(sim, actions, leader)).unwrap_or_default();
+        let mut watch = Watch { reach, until: sim.now(), ..Watch::default() };
         let Some(leader) = situation.leader.filter(|&leader| affects_timers(sim, actions, leader)) else {
             return watch;
         };

@@ -5,9 +5,9 @@ use super::{Faults, Wait, breaks_since, explain_suspicion, tenure_start};
 use crate::accounts::Moment;
 use crate::accounts::failover::Failover;
 use crate::sim::facts::has_purpose;
-use crate::sim::journal::{Detection, Effect, Impairment, Loss, Means};
+use crate::sim::journal::{Detection, Effect, Impairment, Loss, Mark, Means};
 use crate::sim::network::message::Purpose;
-use crate::sim::{MessageRef, Micros, NodeSet, ProcessId, Simulation};
+use crate::sim::{MessageRef, Micros, NodeSet, ProcessId, Simulation, Value, field_by_id};
 
 /// A clock that is off by a tenth, in parts per million.
 const NOTICEABLE_DRIFT: i32 = 100_000;
@@ -103,4 +103,20 @@ pub fn slow_takeover(sim: &dyn Simulation, failover: &Failover, winner: ProcessI
         faults.merge(&slowdowns(process));
     }
     faults
+}
+
+/// Whether the timeout that has just run out was shorter than those that the other followers drew from the same range.
+pub fn has_shortest_random_timeout(sim: &dyn Simulation, detection: Detection) -> bool {
+    let (Means::Timeout(waited) | Means::Leaderless(waited)) = detection.means else { return false };
+    let field = sim.failover_rules().timeout_settings.first().and_then(|id| field_by_id(sim.setting_fields(), id));
+    let range = |node: ProcessId| field.map(|field| (sim.setting(node, field.key), sim.node(node).clock_drift_ppm()));
+    let own = range(detection.process);
+    let rivals = sim.nodes_where(|node| node.is_up() && !node.is_leader() && node.id() != detection.process);
+    let is_longer = |node| {
+        range(node) == own && sim.inspect(node).timer_progress.is_some_and(|timer| timer.due_at - timer.set_at > waited)
+    };
+    detection.mark == Mark::now(sim)
+        && matches!(own, Some((Value::Range(low, high), _)) if low < high)
+        && !rivals.is_empty()
+        && rivals.nodes().all(is_longer)
 }

@@ -76,6 +76,8 @@ pub struct Countdown {
     pub skewed_by: Faults,
     /// The drift of the old leader's own clock, if it outlasted the win until its own deadline.
     pub deadline_skewed_by: Faults,
+    /// Whether the node that noticed had drawn a shorter random timeout than every other follower.
+    pub was_shortest: bool,
 }
 
 impl Failover {

@@ -1,65 +1,113 @@
-//! The failovers and stalls of `run --text`, in the same rows as in the web app.
+//! The accounts of `run --text`, in the same rows as in the web app.
 
 use super::{Row, describe_period, format_rows};
-use conclave_engine::accounts::failover::Failover;
-use conclave_engine::accounts::stall::WriteStall;
+use conclave_engine::accounts::Entry;
+use conclave_engine::accounts::actions::{ActionAccount, ActionKind, Effect};
 use conclave_engine::sim::Simulation;
 use conclave_engine::sim::facts::Period;
-use conclave_text::failover::{Account, tell, tell_stall};
-use conclave_text::{Words, format_number, printable, t};
+use conclave_text::answers::tell_entry;
+use conclave_text::{Words, format_instant, format_number, printable, t};
+use std::ops::Range;
 
-/// Number of accounts that a long list keeps from its start, and again from its end.
-const ACCOUNTS_PER_END: usize = 3;
-
-/// A failover or a stall, with its number among those of its kind.
-#[derive(Clone, Copy)]
-enum Entry<'a> {
-    Failover(u64, &'a Failover),
-    Stall(u64, &'a WriteStall),
-}
+/// Of many failovers and stalls, the report keeps this many from the start, and again from the end.
+const OUTAGES_PER_END: usize = 3;
+/// The same for the accounts of other actions.
+const ACTIONS_PER_END: usize = 10;
 
 /// One section for each, in order. An uneventful first election gets one only if nothing else follows.
 pub(super) fn describe_accounts(words: &Words, sim: &dyn Simulation) -> Vec<String> {
-    let failovers = sim.accounts().failovers().iter().filter(|it| !it.is_stall);
-    let failovers = (0..).zip(failovers).map(|(number, it)| (it.began, Entry::Failover(number, it)));
-    let stalls = (1..).zip(sim.accounts().stalls()).map(|(number, it)| (it.began, Entry::Stall(number, it)));
-    let mut entries: Vec<_> = failovers.chain(stalls).collect();
-    entries.sort_by_key(|&(began, _)| began);
-    let omitted = ACCOUNTS_PER_END + 1..entries.len().saturating_sub(ACCOUNTS_PER_END);
+    let mut entries = sim.accounts().entries();
+    if entries.is_empty() {
+        entries.extend(sim.accounts().latest_failover().map(Entry::Failover));
+    }
+    let latest = entries.last().map(Entry::began);
+    entries.sort_by_key(Entry::began);
+    let action_count = entries.iter().filter(|entry| matches!(entry, Entry::Action(_))).count();
+    let mut actions = Quota::new(action_count, ACTIONS_PER_END, "Actions", "The option --events lists them all.");
+    let has_stalls = entries.iter().any(|entry| matches!(entry, Entry::Stall(_)));
+    let kinds = if has_stalls { "Failovers and stalls" } else { "Failovers" };
+    let mut outages =
+        Quota::new(entries.len() - action_count, OUTAGES_PER_END, kinds, "The JSON summary lists them all.");
+    let mut numbers = Numbers::default();
     let mut sections = Vec::new();
-    for (position, &(_, entry)) in entries.iter().enumerate() {
-        let is_routine = matches!(entry, Entry::Failover(_, failover) if !failover.is_eventful());
-        if !omitted.contains(&position) && (!is_routine || entries.len() == 1) {
-            sections.push(describe_entry(words, sim, entry));
-        } else if position == omitted.start {
-            let has_stalls = entries[omitted.clone()].iter().any(|(_, it)| matches!(it, Entry::Stall(..)));
-            let kinds = if has_stalls { "Failovers and stalls" } else { "Failovers" };
-            let count = format_number(omitted.len() as u64);
-            sections.push(format!("({kinds} left out: {count}. The JSON summary lists them all.)\n"));
-        }
+    for entry in &entries {
+        let heading = numbers.heading(entry);
+        let quota = if matches!(entry, Entry::Action(_)) { &mut actions } else { &mut outages };
+        sections.extend(quota.take(|| format_account(words, sim, &heading, entry, Some(entry.began()) == latest)));
     }
     sections
 }
 
-fn describe_entry(words: &Words, sim: &dyn Simulation, entry: Entry) -> String {
-    match entry {
-        Entry::Failover(number, it) => {
-            let name =
-                if number == 0 { "First election".into() } else { format!("Failover {}", format_number(number)) };
-            format_account(sim, &name, it.period(), &tell(words, sim, it))
-        }
-        Entry::Stall(number, it) => {
-            format_account(sim, &format!("Stall {}", format_number(number)), it.period(), &tell_stall(words, sim, it))
+/// Leaves out the middle of a long series of sections.
+struct Quota {
+    position: usize,
+    omitted: Range<usize>,
+    note: String,
+}
+
+impl Quota {
+    fn new(count: usize, per_end: usize, kinds: &str, advice: &str) -> Quota {
+        let omitted = per_end..count.saturating_sub(per_end);
+        let note = format!("({kinds} left out: {}. {advice})\n", format_number(omitted.len() as u64));
+        Quota { position: 0, omitted, note }
+    }
+
+    /// The next section, or the note that takes the place of those left out.
+    fn take(&mut self, section: impl FnOnce() -> String) -> Option<String> {
+        let position = self.position;
+        self.position += 1;
+        if self.omitted.contains(&position) {
+            (position == self.omitted.start).then(|| self.note.clone())
+        } else {
+            Some(section())
         }
     }
 }
 
-fn format_account(sim: &dyn Simulation, name: &str, period: Period, account: &Account) -> String {
-    let otherwise = if period.until.is_some() { "ended in a failover" } else { "unfinished" };
-    let outcome = printable(account.outcome.as_deref().unwrap_or(otherwise));
+/// Numbers the failovers and the stalls, each among its own kind.
+#[derive(Default)]
+struct Numbers {
+    failovers: u64,
+    stalls: u64,
+}
+
+impl Numbers {
+    fn heading(&mut self, entry: &Entry) -> String {
+        let numbered = |name: &str, count: &mut u64, period: Period| {
+            *count += 1;
+            format!("{name} {}, {}", format_number(*count), describe_period(period))
+        };
+        match entry {
+            Entry::Failover(it) if it.previous.is_none() => format!("First election, {}", describe_period(it.period())),
+            Entry::Failover(it) => numbered("Failover", &mut self.failovers, it.period()),
+            Entry::Stall(it) => numbered("Stall", &mut self.stalls, it.period()),
+            Entry::Action(it) => format!("{} at {} ms", action_name(it), format_instant(it.began.at)),
+        }
+    }
+}
+
+fn action_name(account: &ActionAccount) -> &'static str {
+    match (&account.effect, account.kind()) {
+        (Effect::Write(_), _) => "Write",
+        (Effect::Read(..), _) => "Read",
+        (Effect::Recovery(_), _) => "Recovery",
+        (Effect::Survived(_), ActionKind::Break) => "Fault",
+        (Effect::Survived(_), ActionKind::Repair) => "Repair",
+        (Effect::Survived(_) | Effect::Refused(_), _) => "Action",
+    }
+}
+
+fn format_account(words: &Words, sim: &dyn Simulation, heading: &str, entry: &Entry, is_latest: bool) -> String {
+    let account = tell_entry(words, sim, entry, is_latest);
+    let otherwise = match entry {
+        Entry::Stall(stall) if stall.end.is_some() => Some("ended in a failover"),
+        Entry::Failover(_) | Entry::Stall(_) => Some("unfinished"),
+        Entry::Action(_) => None,
+    };
+    let outcome = account.outcome.as_deref().or(otherwise).map(|text| format!(": {}", printable(text)));
     let mut rows: Vec<Row> = account.rows.iter().map(|row| (row.kind.label(), row.with_details())).collect();
     if !account.phases.is_empty() {
         rows.push((t!("failover-label-phases"), account.describe_phases()));
     }
-    format!("{name}, {}: {outcome}\n{}", describe_period(period), format_rows(sim, &rows))
+    format!("{heading}{}\n{}", outcome.unwrap_or_default(), format_rows(sim, &rows))
 }

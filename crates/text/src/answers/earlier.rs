@@ -1,0 +1,92 @@
+//! Folds the accounts before the latest one into one line each.
+
+use super::{Teller, answer, loses_data, tell_entry};
+use crate::failover::Row;
+use crate::headline::status_title;
+use crate::lookup::Words;
+use crate::names::with_names;
+use crate::t;
+use conclave_engine::accounts::Entry;
+use conclave_engine::accounts::failover::{Failover, Mark};
+use conclave_engine::sim::Simulation;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FoldedAccount {
+    pub began: Mark,
+    /// What was done, such as "You crashed leader N1."
+    pub action: String,
+    /// What came of it, such as "N4 took over."
+    pub result: String,
+    /// Whether data was lost or corrupted.
+    pub has_damage: bool,
+    /// Whether it is a failover in progress.
+    pub is_live: bool,
+    pub rows: Vec<Row>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Earlier {
+    /// The latest ones, oldest first. A failover in progress is always the last.
+    pub accounts: Vec<FoldedAccount>,
+    /// How many older ones are left out.
+    pub omitted: usize,
+    /// Whether data was lost or corrupted in one of those.
+    pub omits_damage: bool,
+}
+
+/// At most `limit` of the accounts that the [`answer`] doesn't show.
+pub fn earlier_accounts(words: &Words, sim: &dyn Simulation, limit: usize) -> Earlier {
+    let mut entries = sim.accounts().entries();
+    if sim.accounts().challenger().is_none() || answer(words, sim).account.is_some() {
+        entries.pop();
+    }
+    entries.sort_by_key(is_live);
+    let latest = entries.split_off(entries.len().saturating_sub(limit));
+    Earlier {
+        accounts: latest.iter().map(|entry| fold(words, sim, entry)).collect(),
+        omitted: entries.len(),
+        omits_damage: may_have_damage(sim) && entries.iter().any(|entry| has_damage(sim, entry)),
+    }
+}
+
+fn is_live(entry: &Entry) -> bool {
+    matches!(entry, Entry::Failover(failover) if failover.ended.is_none())
+}
+
+/// A quick check that spares a long, harmless run the cost of every failover.
+fn may_have_damage(sim: &dyn Simulation) -> bool {
+    sim.facts().peak_lost_writes() > 0 || sim.store().stats.corrupted > 0 || sim.replication().is_some()
+}
+
+fn has_damage(sim: &dyn Simulation, entry: &Entry) -> bool {
+    let is_corrupting = matches!(entry, Entry::Failover(it) if sim.accounts().cost(it).corrupting_writes > 0);
+    is_corrupting || loses_data(sim, entry)
+}
+
+fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
+    let rows = tell_entry(words, sim, entry, false).rows;
+    let result = match entry {
+        Entry::Failover(_) if loses_data(sim, entry) => t!("answer-result-data-lost").into(),
+        Entry::Failover(failover) => failover_result(words, sim, failover),
+        Entry::Stall(stall) => t!("answer-result-stall", is_over = stall.end.is_some()),
+        Entry::Action(account) => Teller::new(words, sim, account, false).tell().result,
+    };
+    FoldedAccount {
+        began: entry.began(),
+        action: rows.first().map(|row| format!("{}.", row.title)).unwrap_or_default(),
+        result: with_names(sim, result),
+        has_damage: has_damage(sim, entry),
+        is_live: is_live(entry),
+        rows,
+    }
+}
+
+fn failover_result(words: &Words, sim: &dyn Simulation, failover: &Failover) -> String {
+    match &failover.win {
+        None => format!("{}.", status_title(words, sim)),
+        Some(win) if failover.previous.is_none() => t!("answer-result-first", node = win.node),
+        Some(win) if failover.is_recovery() || win.was_leading => t!("answer-result-survived", leader = win.node),
+        Some(win) if failover.previous == Some(win.node) => t!("answer-result-again", node = win.node),
+        Some(win) => t!("answer-result-takeover", node = win.node),
+    }
+}

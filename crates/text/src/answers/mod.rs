@@ -1,0 +1,188 @@
+//! Answers the latest action in the rows of an [`Account`], and folds each earlier account into one line.
+//!
+//! Play and `run --text` use these. A figure, a lesson or an embed has only the [`headline`].
+
+mod earlier;
+mod reads;
+mod recovery;
+mod survived;
+mod writes;
+
+pub use earlier::{Earlier, FoldedAccount, earlier_accounts};
+
+use crate::action_text::describe_refusal;
+use crate::failover::{Account, FaultNamer, Row, RowKind, service_kind, tell, tell_stall};
+use crate::formatting::{format_duration, format_list, printed_span};
+use crate::headline::{Headline, Severity, headline};
+use crate::lookup::Words;
+use crate::store_damage::{damage_title, describe_damage, describe_rejection, rejection_title};
+use crate::store_writes::recent_fenced_write;
+use crate::t;
+use crate::user_text::printable;
+use conclave_engine::accounts::Entry;
+use conclave_engine::accounts::actions::{ActionAccount, Effect};
+use conclave_engine::accounts::failover::Mark;
+use conclave_engine::sim::{Initiator, Reason, ShortText, Simulation, WriteOutcome};
+
+/// More values than this are only counted.
+const MAX_LISTED_VALUES: usize = 3;
+
+/// The headline of a run, with the account of its latest action.
+pub fn answer(words: &Words, sim: &dyn Simulation) -> Headline {
+    let mut headline = headline(words, sim);
+    let Some(entry) = sim.accounts().entries().pop() else { return headline };
+    let is_store_news = headline.severity >= Severity::Corruption || recent_fenced_write(sim).is_some();
+    let mut keeps_title = is_store_news || headline.severity == Severity::SplitBrain;
+    let mut account = match &entry {
+        Entry::Action(action) => {
+            keeps_title &= action.is_fault_or_repair() || headline.severity >= Severity::Corruption;
+            tell_entry(words, sim, &entry, true)
+        }
+        _ if headline.account.is_some() || sim.accounts().challenger().is_some() => return headline,
+        _ => tell_entry(words, sim, &entry, true),
+    };
+    account.outcome = account.outcome.filter(|_| !keeps_title);
+    if !sim.elects_leader() || headline.severity == Severity::Violation {
+        let title = if sim.elects_leader() { t!("answer-violation") } else { t!("answer-decree") };
+        let row = Row::new(RowKind::Pending, None, title.into(), vec![headline.details.clone()]);
+        account.rows.push(Row {
+            is_alarming: sim.elects_leader(),
+            is_routine: false,
+            counter: headline.counter,
+            ..row
+        });
+    } else if !keeps_title {
+        let current = account.rows.iter().rfind(|row| !row.is_routine);
+        headline.details = current.map(Row::in_full).unwrap_or_default();
+        headline.counter = None;
+    }
+    if headline.severity <= Severity::DataLoss && headline.severity != Severity::SplitBrain {
+        headline.severity = if loses_data(sim, &entry) { Severity::DataLoss } else { Severity::Normal };
+    }
+    Headline { account: Some(account), ..headline }
+}
+
+/// Tells any account of `sim`, with the scenario's names. Only the `is_latest` one speaks of the present.
+pub fn tell_entry(words: &Words, sim: &dyn Simulation, entry: &Entry, is_latest: bool) -> Account {
+    match entry {
+        Entry::Failover(failover) => tell(words, sim, failover),
+        Entry::Stall(stall) => tell_stall(words, sim, stall),
+        Entry::Action(account) => {
+            let told = Teller::new(words, sim, account, is_latest).tell();
+            Account::new(sim, told.title, told.rows)
+        }
+    }
+}
+
+/// Whether the account tells of a write that was lost after its client had a confirmation.
+fn loses_data(sim: &dyn Simulation, entry: &Entry) -> bool {
+    match entry {
+        Entry::Failover(failover) => sim.accounts().cost(failover).loses_writes(),
+        Entry::Stall(_) => false,
+        Entry::Action(account) => match &account.effect {
+            Effect::Write(requests) => {
+                requests.clone().any(|id| sim.clients().request(id).is_some_and(|it| it.outcome.is_lost()))
+            }
+            Effect::Recovery(recovery) => recovery::discards_confirmed_write(sim, account, recovery),
+            _ => false,
+        },
+    }
+}
+
+/// An action's account, with the default names of the nodes.
+struct Told {
+    /// `None` if the state of the cluster is the better title.
+    title: Option<String>,
+    /// What came of the action, as the second sentence of a folded line.
+    result: String,
+    rows: Vec<Row>,
+}
+
+struct Teller<'a> {
+    words: &'a Words,
+    sim: &'a dyn Simulation,
+    account: &'a ActionAccount,
+    /// See `service_kind`.
+    service: &'static str,
+    past: bool,
+}
+
+impl<'a> Teller<'a> {
+    fn new(words: &'a Words, sim: &'a dyn Simulation, account: &'a ActionAccount, is_latest: bool) -> Teller<'a> {
+        Teller { words, sim, account, service: service_kind(sim), past: !is_latest }
+    }
+
+    fn tell(&self) -> Told {
+        let mut told = match &self.account.effect {
+            Effect::Refused(reason) => self.tell_refusal(*reason),
+            Effect::Survived(watch) => self.tell_survived(watch),
+            Effect::Recovery(recovery) => self.tell_recovery(recovery),
+            Effect::Write(requests) => self.tell_writes(requests.clone()),
+            Effect::Read(request, reason) => self.tell_read(*request, *reason),
+        };
+        told.rows.extend(self.harm());
+        told
+    }
+
+    fn tell_refusal(&self, reason: Option<Reason>) -> Told {
+        let action = self.account.actions.all().first().map(|first| &first.action);
+        let target = action.and_then(|it| it.target.filter(|_| !it.fault.changes_members()));
+        let why = describe_refusal(self.words, self.sim, target, reason.unwrap_or(Reason("nobody_fits")));
+        let refusal = Row::new(RowKind::Result, Some(self.account.began), t!("answer-refused-row").into(), vec![why]);
+        Told {
+            title: Some(t!("answer-refused").into()),
+            result: t!("answer-refused-result").into(),
+            rows: vec![self.action_row(String::new()), refusal],
+        }
+    }
+
+    /// The first row, which names the actions.
+    fn action_row(&self, sentence: String) -> Row {
+        let namer = FaultNamer { words: self.words, sim: self.sim, leader: self.account.situation.leader };
+        let title = namer.name(&self.account.actions).unwrap_or_default();
+        Row::new(RowKind::Action, Some(self.account.began), title, vec![sentence])
+    }
+
+    /// What a stale leader then did to the store.
+    fn harm(&self) -> Option<Row> {
+        let write = self.account.harm?;
+        let mark = Some(Mark { at: write.at, event: write.event });
+        Some(if write.outcome == WriteOutcome::Rejected {
+            let [token, rejection] = describe_rejection(self.words, self.sim, &write);
+            Row::new(RowKind::Cost, mark, rejection_title(self.sim, &write).into(), vec![rejection, token])
+        } else {
+            let title = damage_title(self.sim.workload().job, &write);
+            Row { is_alarming: true, ..Row::new(RowKind::Cost, mark, title, describe_damage(self.sim, &write).into()) }
+        })
+    }
+
+    fn is_by_user(&self) -> bool {
+        self.account.actions.all().iter().any(|it| it.action.initiator == Initiator::User)
+    }
+
+    /// Such as "after 25 ms", counted from the action.
+    fn after(&self, mark: Mark) -> String {
+        match printed_span(self.account.began.at, mark.at) {
+            0 => t!("failover-at-once").into(),
+            time => t!("failover-after", time = format_duration(time)),
+        }
+    }
+}
+
+/// A row that says what is being waited for, and that a narrow story shows.
+fn waiting_row(title: String, sentence: String) -> Row {
+    Row { is_routine: false, ..Row::new(RowKind::Pending, None, title, vec![sentence]) }
+}
+
+/// A value such as `x=1` stands out in a sentence. Any other needs quotation marks.
+fn format_value(value: ShortText) -> String {
+    let value = printable(&value.to_string());
+    if value.contains('=') { value } else { t!("answer-quoted", value) }
+}
+
+fn format_values(values: &[ShortText]) -> String {
+    if values.len() > MAX_LISTED_VALUES {
+        return t!("answer-many-values", count = values.len());
+    }
+    format_list(&values.iter().copied().map(format_value).collect::<Vec<_>>())
+}

@@ -1,0 +1,180 @@
+//! Tells a repair: what was done, what the node learned, and what it fetched or discarded.
+
+use super::{Teller, Told, format_values, waiting_row};
+use crate::failover::{Row, RowKind, service_name};
+use crate::formatting::format_node_set;
+use crate::lookup::sentence_case;
+use crate::step_down::describe_cause;
+use crate::t;
+use conclave_engine::accounts::actions::{ActionAccount, Recovery};
+use conclave_engine::accounts::failover::Mark;
+use conclave_engine::accounts::writes::{ClientStatus, StoredCopy, WriteTrail};
+use conclave_engine::sim::{NodeSet, ShortText, Simulation};
+
+/// The earlier writes whose copies on the returning nodes changed during a recovery.
+struct Changes<'a> {
+    trails: Vec<&'a WriteTrail>,
+    nodes: NodeSet,
+    last: Option<Mark>,
+}
+
+impl<'a> Changes<'a> {
+    /// `changed` gives the step in which a copy changed.
+    fn find(
+        sim: &'a dyn Simulation,
+        account: &ActionAccount,
+        recovery: &Recovery,
+        changed: fn(&StoredCopy) -> Option<Mark>,
+    ) -> Changes<'a> {
+        let mut changes = Changes { trails: Vec::new(), nodes: NodeSet::default(), last: None };
+        let is_during = |&mark: &Mark| account.began <= mark && recovery.ended.is_none_or(|end| mark <= end);
+        for trail in sim.accounts().writes().take_while(|trail| trail.sent < account.began) {
+            for copy in trail.copies.iter().filter(|copy| recovery.nodes.contains(copy.node)) {
+                let Some(mark) = changed(copy).filter(is_during) else { continue };
+                if changes.trails.last().is_none_or(|last| last.request != trail.request) {
+                    changes.trails.push(trail);
+                }
+                changes.nodes = changes.nodes | copy.node.into();
+                changes.last = changes.last.max(Some(mark));
+            }
+        }
+        changes
+    }
+
+    fn values(&self) -> String {
+        format_values(&self.trails.iter().map(|trail| trail.value).collect::<Vec<ShortText>>())
+    }
+}
+
+pub(super) fn discards_confirmed_write(sim: &dyn Simulation, account: &ActionAccount, recovery: &Recovery) -> bool {
+    let discarded = Changes::find(sim, account, recovery, |copy| copy.discarded);
+    discarded.trails.iter().any(|trail| trail.status(sim) == ClientStatus::Lost)
+}
+
+impl Teller<'_> {
+    pub(super) fn tell_recovery(&self, recovery: &Recovery) -> Told {
+        let discarded = Changes::find(self.sim, self.account, recovery, |copy| copy.discarded);
+        let fetched = Changes::find(self.sim, self.account, recovery, |copy| Some(copy.stored));
+        let nodes = format_node_set(recovery.nodes);
+        let count = recovery.nodes.len();
+        let rows = [
+            Some(self.action_row(String::new())),
+            self.learned_row(recovery),
+            self.discard_row(recovery, &discarded),
+            self.catch_up_row(recovery, &fetched),
+            self.recovery_wait(recovery),
+        ];
+        let title = match recovery.rejoined {
+            _ if !discarded.trails.is_empty() && discarded.nodes == recovery.nodes && recovery.rejoined.is_some() => {
+                Some(t!("answer-rejoined-and-discarded", nodes, count, values = discarded.values()))
+            }
+            Some(_) if recovery.caught_up.is_some() || recovery.behind.is_empty() => {
+                Some(t!("answer-rejoined", nodes, count))
+            }
+            _ if self.account.situation.leader.is_none() => None,
+            _ if recovery.is_open() => Some(t!(
+                "answer-not-back-yet",
+                nodes = format_node_set(recovery.searching | recovery.behind),
+                count = (recovery.searching | recovery.behind).len()
+            )),
+            _ => None,
+        };
+        let result = match &title {
+            _ if !discarded.trails.is_empty() => {
+                t!("answer-result-discarded", values = discarded.values(), count = discarded.trails.len())
+            }
+            Some(title) => format!("{title}."),
+            None => String::new(),
+        };
+        Told { title, result, rows: rows.into_iter().flatten().collect() }
+    }
+
+    fn learned_row(&self, recovery: &Recovery) -> Option<Row> {
+        if let Some(step_down) = recovery.step_down {
+            let mark = Mark { at: step_down.at, event: step_down.step };
+            let title = t!("answer-stepped-down", node = step_down.node, after = self.after(mark));
+            let reason = sentence_case(&describe_cause(self.words, self.sim, step_down.cause)) + ".";
+            return Some(Row::new(RowKind::Learned, Some(mark), title, vec![reason]));
+        }
+        let (mark, leader) = recovery.rejoined.zip(self.account.situation.leader)?;
+        let others = Some(recovery.nodes - leader.into()).filter(|nodes| !nodes.is_empty())?;
+        let service = self.service;
+        let count = others.len();
+        let title =
+            t!("answer-found-leader", nodes = format_node_set(others), count, service, after = self.after(mark));
+        let text =
+            t!("answer-learned", count, service, leader, in_term = self.words.in_term(self.account.situation.term));
+        Some(Row::new(RowKind::Learned, Some(mark), title, vec![text]))
+    }
+
+    fn discard_row(&self, recovery: &Recovery, discarded: &Changes) -> Option<Row> {
+        let leader = self.account.situation.leader?;
+        let Some(mark) = discarded.last else {
+            let (mark, node, count) = recovery.truncation?;
+            let title = t!("answer-discarded-entries", node, count);
+            return Some(Row::new(RowKind::Data, Some(mark), title, vec![t!("answer-conflicted", count, leader)]));
+        };
+        let count = discarded.trails.len();
+        let is_alarming = discards_confirmed_write(self.sim, self.account, recovery);
+        let text = if is_alarming {
+            t!("answer-discarded-confirmed", leader)
+        } else if discarded.trails.iter().all(|trail| trail.committed.is_none()) {
+            t!("answer-never-committed", count, leader)
+        } else {
+            t!("answer-conflicted", count, leader)
+        };
+        let title = t!(
+            "answer-discarded",
+            nodes = format_node_set(discarded.nodes),
+            count = discarded.nodes.len(),
+            values = discarded.values()
+        );
+        Some(Row { is_alarming, ..Row::new(RowKind::Data, Some(mark), title, vec![text]) })
+    }
+
+    fn catch_up_row(&self, recovery: &Recovery, fetched: &Changes) -> Option<Row> {
+        let (mark, leader) = recovery.caught_up.zip(self.account.situation.leader)?;
+        let count = recovery.nodes.len();
+        let title = if fetched.trails.is_empty() {
+            t!("answer-up-to-date", past = self.past, nodes = format_node_set(recovery.nodes), count)
+        } else {
+            t!(
+                "answer-fetched",
+                nodes = format_node_set(fetched.nodes),
+                count = fetched.nodes.len(),
+                values = fetched.values()
+            )
+        };
+        let text = t!("answer-has-data", past = self.past, service = self.service, count, leader);
+        // A discarded value is the news.
+        let is_routine = recovery.truncation.is_some() || recovery.step_down.is_some();
+        Some(Row { is_routine, ..Row::new(RowKind::Data, Some(mark), title, vec![text]) })
+    }
+
+    fn recovery_wait(&self, recovery: &Recovery) -> Option<Row> {
+        let sim = self.sim;
+        let pending = Some(recovery.searching | recovery.behind).filter(|_| recovery.is_open())?;
+        let nodes = format_node_set(pending);
+        let count = pending.len();
+        let Some(leader) = self.account.situation.leader else {
+            return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes, count)));
+        };
+        let is_diverged =
+            |node| sim.replication().is_some_and(|it| it.databases.iter().any(|db| db.node == node && db.is_diverged));
+        let cut_off = pending & self.account.situation.unreached;
+        let text = if pending.nodes().any(|node| sim.node(node).awaits_retransmission()) {
+            t!("answer-awaits-tcp").into()
+        } else if !cut_off.is_empty() {
+            let peer = if sim.has_service() { service_name(sim) } else { leader.to_string() };
+            t!("answer-still-cut-off", nodes = format_node_set(cut_off), count = cut_off.len(), peer)
+        } else if let Some(node) = pending.nodes().find(|&node| sim.node(node).is_leader()) {
+            t!("answer-unaware", node, leader)
+        } else if let Some(node) = pending.nodes().find(|&node| is_diverged(node)) {
+            t!("answer-diverged", node, leader)
+        } else {
+            String::new()
+        };
+        let title = t!("answer-awaits-nodes", nodes, count, has_found = recovery.searching.is_empty());
+        Some(waiting_row(title, text))
+    }
+}

@@ -1,0 +1,189 @@
+//! Tells a write: who received it, who stored it, and what the client heard.
+
+use super::{Teller, Told, format_value, waiting_row};
+use crate::failover::{Row, RowKind};
+use crate::formatting::{format_list, format_node_set, format_number, spell_count};
+use crate::lookup::sentence_case;
+use crate::t;
+use conclave_engine::accounts::writes::{ClientStatus, WriteTrail};
+use conclave_engine::sim::facts::Standing;
+use conclave_engine::sim::{CommitRule, NodeSet, RequestId};
+use std::ops::RangeInclusive;
+
+/// What has become of a write, as far as its title is concerned.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fate {
+    Committed,
+    /// The leader confirmed it without waiting for any replica.
+    Confirmed,
+    Lost,
+    Refused,
+    Discarded,
+    /// The leader that has it can't get it committed now.
+    Blocked,
+    Pending,
+    Unknown,
+}
+
+impl Fate {
+    fn id(self) -> &'static str {
+        ["committed", "confirmed", "lost", "refused", "discarded", "blocked", "pending", "unknown"][self as usize]
+    }
+}
+
+impl Teller<'_> {
+    pub(super) fn tell_writes(&self, requests: RangeInclusive<RequestId>) -> Told {
+        let trail = self.sim.accounts().write(*requests.end());
+        match trail {
+            _ if !self.sim.elects_leader() => {
+                Told { title: None, result: String::new(), rows: vec![self.action_row(String::new())] }
+            }
+            Some(trail) if requests.start() == requests.end() => self.tell_write(trail),
+            _ => self.tell_batch(requests),
+        }
+    }
+
+    fn tell_write(&self, trail: &WriteTrail) -> Told {
+        let fate = self.fate(trail);
+        let value = format_value(trail.value);
+        let sent = t!("answer-sent", by_user = self.is_by_user(), value, node = trail.receiver);
+        let rows = [
+            Some(Row::new(RowKind::Action, Some(trail.sent), sent, vec![self.describe_receiver(trail)])),
+            self.stored_row(trail, fate),
+            Some(self.client_row(trail, fate)),
+            self.fate_row(trail, fate),
+        ];
+        Told {
+            title: Some(t!("answer-write", fate = fate.id(), value, node = trail.receiver)),
+            result: t!("answer-result-write", fate = fate.id()),
+            rows: rows.into_iter().flatten().collect(),
+        }
+    }
+
+    fn fate(&self, trail: &WriteTrail) -> Fate {
+        let is_stuck = |leader| {
+            self.sim.node(leader).is_leader()
+                && !self.sim.facts().confirming_leaders().contains(leader)
+                && (trail.rule != Some(CommitRule::Majority) || trail.holders().len() < trail.quorum.0)
+        };
+        match trail.status(self.sim) {
+            ClientStatus::Lost => Fate::Lost,
+            ClientStatus::Refused => Fate::Refused,
+            ClientStatus::Confirmed if trail.rule == Some(CommitRule::Alone) => Fate::Confirmed,
+            ClientStatus::Confirmed => Fate::Committed,
+            _ if trail.holders().is_empty() && !trail.copies.is_empty() => Fate::Discarded,
+            _ if trail.committed.is_some() => Fate::Committed,
+            ClientStatus::Unknown => Fate::Unknown,
+            ClientStatus::Waiting if trail.leader.is_some_and(is_stuck) => Fate::Blocked,
+            ClientStatus::Waiting => Fate::Pending,
+        }
+    }
+
+    fn describe_receiver(&self, trail: &WriteTrail) -> String {
+        let node = trail.receiver;
+        let database = self.sim.replication().is_some();
+        match (trail.leader, trail.successor) {
+            _ if !self.sim.replicates_writes() => String::new(),
+            (_, Some(successor)) if trail.standing == Standing::ReplacedLeader => {
+                t!("answer-to-old-leader", node, successor)
+            }
+            (Some(leader), _) if leader == node => t!("answer-to-leader", node, database),
+            (Some(leader), _) if trail.status(self.sim) != ClientStatus::Refused => {
+                t!("answer-forwarded", node, leader)
+            }
+            (Some(leader), _) => t!("answer-to-follower", node, leader, database),
+            (None, _) if database => t!("answer-to-replica", node),
+            (None, _) => t!("answer-to-leaderless", node),
+        }
+    }
+
+    fn stored_row(&self, trail: &WriteTrail, fate: Fate) -> Option<Row> {
+        let first = trail.copies.first()?;
+        let stored: NodeSet = trail.copies.iter().map(|copy| copy.node).collect();
+        let count = stored.len();
+        let title = if count > 2 && count == usize::from(self.sim.topology().nodes) {
+            t!("answer-stored-by-all", count = spell_count(count).to_lowercase())
+        } else {
+            let is_short = matches!(fate, Fate::Blocked | Fate::Discarded | Fate::Lost);
+            t!("answer-stored", nodes = format_node_set(stored), count, is_short)
+        };
+        let (needs, total) = trail.quorum;
+        let text = match trail.rule {
+            Some(CommitRule::Majority) => t!("answer-needs-majority", needs, total),
+            Some(CommitRule::InSync { isr, .. }) => t!("answer-needs-isr", nodes = format_node_set(isr)),
+            Some(CommitRule::Standbys(nodes)) => t!("answer-needs-standby", nodes = format_node_set(nodes)),
+            Some(CommitRule::Alone) => t!("answer-needs-nobody", service = self.service),
+            Some(CommitRule::Handover(_)) | None => String::new(),
+        };
+        let last = trail.copies.iter().map(|copy| copy.stored).fold(first.stored, Ord::max);
+        Some(Row::new(RowKind::Stored, Some(trail.reply.map_or(last, |reply| last.min(reply.mark))), title, vec![text]))
+    }
+
+    fn client_row(&self, trail: &WriteTrail, fate: Fate) -> Row {
+        let node = trail.receiver;
+        let Some(reply) = trail.reply else {
+            let leader = trail.leader.filter(|_| fate == Fate::Blocked);
+            let row = waiting_row(
+                t!("answer-client-waits").into(),
+                leader.map(|leader| t!("answer-wont-confirm", leader)).unwrap_or_default(),
+            );
+            return Row { is_routine: !trail.copies.is_empty(), ..row };
+        };
+        let after = self.after(reply.mark);
+        let reason = reply.reason.map(|reason| self.words.name("reason", reason.0));
+        let (title, text) = match (trail.status(self.sim), reason) {
+            (ClientStatus::Refused, reason) => {
+                (t!("answer-client-refused", node), reason.map(|it| sentence_case(&it) + ".").unwrap_or_default())
+            }
+            (ClientStatus::Unknown, Some(reason)) => {
+                (t!("answer-client-unsure").into(), t!("answer-gave-up", node, reason))
+            }
+            (ClientStatus::Unknown, None) => (t!("answer-client-unsure").into(), t!("answer-crashed-first", node)),
+            _ => {
+                let count = reply.holders.len();
+                let copies = t!("answer-copies-then", nodes = format_node_set(reply.holders), count);
+                (t!("answer-client-confirmed", after), if count > 0 { copies } else { String::new() })
+            }
+        };
+        Row::new(RowKind::Client, Some(reply.mark), title, vec![text])
+    }
+
+    /// What happened to the write after the client's answer, or without the client's knowledge.
+    fn fate_row(&self, trail: &WriteTrail, fate: Fate) -> Option<Row> {
+        match fate {
+            Fate::Lost => {
+                let (mark, leader) = trail.loss?;
+                let text =
+                    leader.map_or_else(|| t!("answer-no-copy-left").into(), |leader| t!("answer-leader-lacks", leader));
+                Some(Row {
+                    is_alarming: true,
+                    ..Row::new(RowKind::Data, Some(mark), t!("answer-lost").into(), vec![text])
+                })
+            }
+            Fate::Discarded => {
+                let nodes = trail.discarders();
+                let title = t!("answer-dropped-copies", nodes = format_node_set(nodes), count = nodes.len());
+                Some(Row::new(RowKind::Data, Some(trail.last_change()), title, vec![t!("answer-no-promise").into()]))
+            }
+            Fate::Committed if trail.status(self.sim) == ClientStatus::Unknown => {
+                Some(Row::new(RowKind::Data, trail.committed, t!("answer-committed-anyway").into(), Vec::new()))
+            }
+            _ => None,
+        }
+    }
+
+    /// Concurrent writes are counted by what their clients heard.
+    fn tell_batch(&self, requests: RangeInclusive<RequestId>) -> Told {
+        use ClientStatus::{Confirmed, Lost, Refused, Unknown, Waiting};
+        let statuses: Vec<ClientStatus> =
+            requests.filter_map(|id| Some(ClientStatus::of(self.sim.clients().request(id)?.outcome))).collect();
+        let count_of = |status| statuses.iter().filter(|&&other| other == status).count() as u64;
+        let present = [Confirmed, Lost, Refused, Unknown, Waiting].into_iter().filter(|&status| count_of(status) > 0);
+        let parts: Vec<String> =
+            present.map(|it| t!("answer-batch-part", count = format_number(count_of(it)), status = it.id())).collect();
+        let title = t!("answer-batch", parts = format_list(&parts));
+        let row = Row::new(RowKind::Client, Some(self.account.began), title.clone(), Vec::new());
+        let rows = vec![self.action_row(String::new()), Row { is_alarming: count_of(Lost) > 0, ..row }];
+        Told { result: format!("{title}."), title: Some(title), rows }
+    }
+}

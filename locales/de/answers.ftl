@@ -1,0 +1,380 @@
+## Der Bericht zu einer Aktion. Jede Zeile hat einen Titel und einen Satz.
+
+answer-quoted = „{ $value }“
+answer-many-values = { $count } Schreibvorgänge
+answer-violation = Eine Safety-Eigenschaft wurde verletzt
+answer-decree = Stand der Entscheidung
+answer-refused = Nichts hat sich geändert
+answer-refused-row = Die Aktion wurde abgelehnt
+answer-refused-result = Das wurde abgelehnt.
+
+## Frühere Berichte in je einer Zeile
+
+answer-earlier = Frühere Aktionen
+answer-show-all = Alle { $count }
+answer-show-fewer = Weniger anzeigen
+answer-omitted = Die { $count } davor stehen in der Zeitleiste.
+answer-damage = Daten verloren oder beschädigt.
+answer-result-data-lost = Daten gingen verloren.
+answer-result-takeover = { $node } übernahm.
+answer-result-again = { $node } gewann erneut.
+answer-result-first = { $node } gewann.
+answer-result-survived = { $leader } machte weiter.
+answer-result-still-blocked = Schreiben blieb blockiert.
+answer-result-stall =
+    { $is_over ->
+        [true] Das Schreiben stockte.
+       *[false] Schreiben ist blockiert.
+    }
+answer-result-discarded =
+    { $values } { $count ->
+        [one] wurde
+       *[other] wurden
+    } verworfen.
+answer-result-write =
+    { $fate ->
+        [committed] Committet.
+        [confirmed] Bestätigt.
+        [lost] Verloren.
+        [refused] Abgelehnt.
+        [discarded] Verworfen.
+        [blocked] Kein Commit möglich.
+        [unknown] Ausgang unbekannt.
+       *[pending] Noch unbestätigt.
+    }
+
+## Ein Fehler, den der Leader überstanden hat
+
+answer-still-leads = { $leader } führt noch
+answer-carries-on =
+    { $leader } { $past ->
+        [true] machte
+       *[false] macht
+    } weiter
+answer-carries-on-with =
+    { $leader } { $past ->
+        [true] machte
+       *[false] macht
+    } mit { $has } von { $total } weiter
+answer-still-blocked =
+    Schreiben { $past ->
+        [true] war
+       *[false] ist
+    } weiterhin blockiert
+answer-during-failover = Ein Failover lief bereits
+answer-group =
+    { $is_enough ->
+        [true] Eine Mehrheit war noch verbunden
+       *[false] Keine Mehrheit war verbunden
+    }
+answer-group-size =
+    Die größte Gruppe hatte { $has } von { $total } { $elects ->
+        [true] Stimmen, und ein Leader braucht { $needs }.
+       *[false] Akzeptoren, und für eine Entscheidung braucht es { $needs }.
+    }
+answer-voters =
+    Stimmberechtigt { $past ->
+        [true] waren danach
+       *[false] sind
+    }: { $nodes }.
+answer-cut-from-service = Für { $nodes } war { $service } nicht mehr erreichbar.
+answer-cut-from-leader = { $leader } konnte mit { $nodes } keine Nachrichten mehr austauschen.
+answer-cut-from-store =
+    { $has_app ->
+        [true] Die App konnte { $leader } nicht mehr erreichen.
+       *[false] { $leader } konnte den Speicher nicht mehr erreichen.
+    }
+answer-not-the-leader =
+    { $count ->
+        [one] { $nodes } war nicht der Leader.
+       *[other] Keiner davon war der Leader.
+    }
+answer-spares-leader = Das traf keine Verbindung, die { $leader } braucht.
+answer-challenged = Bei { $nodes } begann die Suche nach einem neuen Leader
+answer-hopeless =
+    { $count ->
+        [one] Der Knoten erreichte kein Quorum und konnte deshalb nicht gewinnen.
+       *[other] Die Knoten erreichten kein Quorum, also konnte keiner gewinnen.
+    }
+answer-vote-refused = { $voter } verweigerte die Stimme: { $reason }.
+answer-returned =
+    Danach { $count ->
+        [one] folgte der Knoten
+       *[other] folgten die Knoten
+    } wieder { $leader }.
+answer-awaits-timeout = Warten auf den Timeout von { $nodes }
+answer-may-campaign =
+    { $count ->
+        [one] Der Knoten hört { $leader } nicht mehr und kann eine Wahl beginnen.
+       *[other] Die Knoten hören { $leader } nicht mehr und können eine Wahl beginnen.
+    }
+answer-awaits-effect = Noch ist es offen
+answer-may-depose =
+    { $is_command ->
+        [true] Der Befehl kann noch zu einem neuen Leader führen.
+       *[false] { $leader } bleibt Leader, sofern kein Timer vor der nächsten Nachricht abläuft.
+    }
+answer-kept-majority = { $leader } behielt seine Mehrheit
+answer-kept =
+    { $service ->
+        [lock] { $leader } behielt die Lease
+        [database] { $leader } behielt den Leader-Key
+        [queue] { $leader } blieb vorn in der Warteschlange
+       *[other] { $leader } blieb Leader
+    }
+answer-in-time =
+    { $service ->
+        [lock] Er erneuerte die Lease rechtzeitig.
+        [database] Er erneuerte den Key rechtzeitig.
+        [none] Seine Heartbeats kamen an, bevor bei einem Follower der Timeout ablief.
+       *[other] Seine Heartbeats kamen an, bevor seine Session ablaufen konnte.
+    }
+answer-rule-majority = Er braucht nur { $needs } der { $total } Stimmen, die eigene mitgezählt.
+answer-rule-isr = Ein Schreibvorgang wartet nur auf die In-Sync-Replikate (ISR): { $nodes }.
+answer-rule-standby = Ein Schreibvorgang wartet nur auf den synchronen Standby, { $nodes }.
+answer-rule-service =
+    { $service ->
+        [queue] Er braucht nur seine eigene Session und keinen anderen Client.
+        [partition] Er braucht nur seine Session beim Controller und wartet auf kein Replikat.
+        [database] Er braucht zum Erneuern nur den Dienst und wartet auf kein Replikat.
+       *[lock] Er braucht zum Erneuern nur den Lease-Dienst und keinen anderen Knoten.
+    }
+answer-rule-highest-id = Er hat die höchste ID unter den Knoten, die er erreicht, und braucht keinen von ihnen.
+answer-room =
+    { $spare ->
+        [0] Kein { $what ->
+            [replica] In-Sync-Replikat
+            [member] Mitglied des Dienstes
+           *[follower] Follower
+        } in Reserve
+        [one] Ein { $what ->
+            [replica] In-Sync-Replikat
+            [member] Mitglied des Dienstes
+           *[follower] Follower
+        } in Reserve
+       *[other] { $count } { $what ->
+            [replica] In-Sync-Replikate
+            [member] Mitglieder des Dienstes
+           *[follower] Follower
+        } in Reserve
+    }
+answer-margin-service =
+    { $service } { $past ->
+        [true] hatte
+       *[false] hat
+    } { $has } von { $total } Mitgliedern und braucht { $needs }.
+answer-margin-majority =
+    { $replicates ->
+        [true] Mit weniger als { $needs } Stimmen könnte { $leader } nichts committen.
+       *[false] Mit weniger als { $needs } Stimmen hätte { $leader } kein Quorum.
+    }
+answer-margin-isr = Unter min.insync.replicas ({ $minimum }) lehnt der Leader Schreibvorgänge ab.
+answer-margin-standby = Nur ein synchroner Standby darf befördert werden.
+answer-margin-highest-id = Seine ID ist die höchste unter den anderen laufenden Knoten.
+answer-no-successor =
+    Kein anderer Knoten { $past ->
+        [true] hätte übernehmen können
+       *[false] könnte übernehmen
+    }
+answer-successors =
+    { $past ->
+        [true] In Reserve damals: { $nodes }
+       *[false] In Reserve: { $nodes }
+    }
+answer-next-in-line =
+    { $nodes } { $past ->
+        [true] war
+       *[false] ist
+    } als Nächster an der Reihe
+
+## Eine Rückkehr
+
+answer-rejoined =
+    { $nodes } { $count ->
+        [one] ist
+       *[other] sind
+    } wieder dabei
+answer-rejoined-and-discarded =
+    { $nodes } { $count ->
+        [one] kam zurück und verwarf
+       *[other] kamen zurück und verwarfen
+    } { $values }
+answer-not-back-yet =
+    { $nodes } { $count ->
+        [one] ist
+       *[other] sind
+    } noch nicht wieder dabei
+answer-stepped-down = { $node } trat { $after } zurück
+answer-found-leader =
+    { $nodes } { $count ->
+        [one] fand
+       *[other] fanden
+    } { $service ->
+        [queue] ZooKeeper
+       *[other] den Leader
+    } { $after }
+answer-learned =
+    { $service ->
+        [queue] { $leader } stand in der Warteschlange weiter vorn.
+        [lock] Laut dem Dienst hielt { $leader } die Lease.
+        [database] Laut dem Dienst hielt { $leader } den Leader-Key.
+       *[other] { $count ->
+            [one] Der Knoten erfuhr
+           *[other] Die Knoten erfuhren
+        }, dass { $leader }{ $in_term } führte.
+    }
+answer-discarded =
+    { $nodes } { $count ->
+        [one] verwarf
+       *[other] verwarfen
+    } { $values }
+answer-discarded-entries =
+    { $node } verwarf { $count ->
+        [one] einen Log-Eintrag
+       *[other] { $count } Log-Einträge
+    }
+answer-discarded-confirmed = Ein Client hatte eine Bestätigung, aber { $leader } hat den Schreibvorgang nie erhalten.
+answer-never-committed =
+    { $count ->
+        [one] Der Wert war
+       *[other] Die Werte waren
+    } nie committet, und es gilt die Historie von { $leader }.
+answer-conflicted =
+    In der Historie von { $leader } { $count ->
+        [one] kam er
+       *[other] kamen sie
+    } nicht vor.
+answer-fetched =
+    { $nodes } { $count ->
+        [one] holte
+       *[other] holten
+    } { $values } nach
+answer-up-to-date =
+    { $nodes } { $past ->
+        [true] { $count ->
+            [one] war
+           *[other] waren
+        }
+       *[false] { $count ->
+            [one] ist
+           *[other] sind
+        }
+    } auf dem neuesten Stand
+answer-has-data =
+    { $service ->
+        [partition] Der Controller { $past ->
+            [true] zählte
+           *[false] zählt
+        } { $count ->
+            [one] den Broker
+           *[other] die Broker
+        } zur ISR.
+        [database] { $leader } { $past ->
+            [true] streamte
+           *[false] streamt
+        } sein Write-Ahead-Log dorthin.
+       *[none] Kein committeter Eintrag { $past ->
+            [true] fehlte
+           *[false] fehlt
+        }.
+    }
+answer-awaits-leader = Warten auf einen Leader
+answer-nobody-to-follow = Für { $nodes } gibt es noch keinen Leader.
+answer-awaits-nodes =
+    Warten, bis { $nodes } { $has_found ->
+        [true] aufgeholt
+       *[false] den Leader gefunden
+    } { $count ->
+        [one] hat
+       *[other] haben
+    }
+answer-awaits-tcp = Die Verbindungen stehen wieder, aber TCP hat noch nicht erneut gesendet.
+answer-still-cut-off = Für { $nodes } ist { $peer } weiterhin nicht erreichbar.
+answer-unaware = { $node } weiß noch nicht, dass { $leader } ihn abgelöst hat.
+answer-diverged = { $node } hat Schreibvorgänge, die { $leader } fehlen, und kann erst nach einem Rewind folgen.
+
+## Ein Schreibvorgang
+
+answer-write =
+    { $fate ->
+        [committed] { $value } ist committet
+        [confirmed] { $value } wurde bestätigt
+        [lost] { $value } ging verloren
+        [refused] { $node } lehnte { $value } ab
+        [discarded] { $value } wurde verworfen
+        [blocked] Kein Commit für { $value }
+        [unknown] Der Ausgang von { $value } ist unbekannt
+       *[pending] { $value } ist noch unbestätigt
+    }
+answer-sent =
+    { $by_user ->
+        [true] Du hast
+       *[false] Das Szenario hat
+    } { $value } an { $node } gesendet
+answer-to-leader =
+    { $node } war der { $database ->
+        [true] Primary
+       *[false] Leader
+    }.
+answer-to-old-leader = { $node } wusste nicht, dass { $successor } ihn abgelöst hatte.
+answer-forwarded = { $node } war Follower und leitete den Wert an { $leader } weiter.
+answer-to-follower =
+    { $database ->
+        [true] { $node } war ein Replikat von { $leader }.
+       *[false] { $node } war Follower von { $leader }.
+    }
+answer-to-replica = { $node } war nicht der Primary.
+answer-to-leaderless = { $node } kannte keinen Leader.
+answer-stored =
+    { $is_short ->
+        [true] Gespeichert nur auf { $nodes }
+       *[false] Gespeichert auf { $nodes }
+    }
+answer-stored-by-all = Auf allen { $count } Knoten gespeichert
+answer-needs-majority = Ein Commit braucht Kopien auf { $needs } der { $total } stimmberechtigten Knoten.
+answer-needs-isr = Mit acks=all braucht es eine Kopie auf jedem In-Sync-Replikat: { $nodes }.
+answer-needs-standby = Im synchronen Modus braucht es eine Kopie auf dem Standby, { $nodes }.
+answer-needs-nobody =
+    { $service ->
+        [partition] Mit acks=1 bestätigt der Leader, ohne auf einen Follower zu warten.
+       *[other] Der Primary bestätigt, ohne auf ein Replikat zu warten.
+    }
+answer-client-waits = Der Client wartet noch
+answer-wont-confirm = { $leader } bestätigt nichts, was noch verloren gehen kann.
+answer-client-confirmed = Der Client erhielt { $after } eine Bestätigung
+answer-copies-then =
+    { $count ->
+        [one] Bis dahin hatte nur { $nodes } eine Kopie.
+       *[other] Bis dahin hatten { $nodes } eine Kopie.
+    }
+answer-client-refused = Der Client erhielt von { $node } einen Fehler
+answer-client-unsure = Der Client kennt den Ausgang nicht
+answer-gave-up = { $node } konnte nicht bestätigen: { $reason }.
+answer-crashed-first = { $node } stürzte vor der Antwort ab.
+answer-lost = Ein bestätigter Schreibvorgang ging verloren
+answer-leader-lacks = Dem neuen Leader, { $leader }, fehlte er.
+answer-no-copy-left = Kein Knoten hat mehr eine Kopie.
+answer-dropped-copies =
+    { $nodes } { $count ->
+        [one] verwarf
+       *[other] verwarfen
+    } den Wert
+answer-no-promise = Der Client hatte nie eine Bestätigung, also ging nichts Bestätigtes verloren.
+answer-committed-anyway = Der Wert wurde trotzdem committet
+answer-batch = Schreibvorgänge: { $parts }
+answer-batch-part =
+    { $count } { $status ->
+        [confirmed] bestätigt
+        [lost] verloren
+        [refused] abgelehnt
+        [unknown] unbekannt
+       *[waiting] ausstehend
+    }
+
+## Ein Lesevorgang
+
+answer-read-waits = Die Leseanfrage wartet auf { $node }
+answer-read-failed = { $node } beantwortete die Leseanfrage nie
+answer-read-refused = { $node } lehnte die Leseanfrage ab
+answer-read-returned = { $node } lieferte { $value }
+answer-read-answered = { $node } beantwortete die Leseanfrage
