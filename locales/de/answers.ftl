@@ -5,7 +5,7 @@ answer-many-values = { $count } Schreibvorgänge
 answer-violation = Eine Safety-Eigenschaft wurde verletzt
 answer-decree = Stand der Entscheidung
 answer-refused = Nichts hat sich geändert
-answer-refused-row = Die Aktion wurde abgelehnt
+answer-refused-row = Das hatte keine Wirkung
 answer-refused-result = Das wurde abgelehnt.
 
 ## Frühere Berichte in je einer Zeile
@@ -342,11 +342,16 @@ answer-needs-nobody =
 answer-client-waits = Der Client wartet noch
 answer-wont-confirm = { $leader } bestätigt nichts, was noch verloren gehen kann.
 answer-client-confirmed = Der Client erhielt { $after } eine Bestätigung
-answer-copies-then =
-    { $count ->
-        [one] Bis dahin hatte nur { $nodes } eine Kopie.
-       *[other] Bis dahin hatten { $nodes } eine Kopie.
-    }
+answer-waited-for-majority = { $node } antwortete, sobald eine Mehrheit den Empfang bestätigt hatte.
+answer-waited-for-isr = { $node } antwortete, sobald jedes In-Sync-Replikat den Wert geholt hatte.
+answer-waited-for-standby = { $node } antwortete, sobald der Standby den Empfang bestätigt hatte.
+answer-only-copy = Bis dahin hatte nur { $node } eine Kopie.
+answer-still-stored =
+    { $nodes } { $count ->
+        [one] hat
+       *[other] haben
+    } noch eine Kopie
+answer-may-survive = Ob der Wert bleibt, hängt vom nächsten Leader und von späteren Schreibvorgängen ab.
 answer-client-refused = Der Client erhielt von { $node } einen Fehler
 answer-client-unsure = Der Client kennt den Ausgang nicht
 answer-gave-up = { $node } konnte nicht bestätigen: { $reason }.

@@ -6,7 +6,7 @@ answer-many-values = { $count } writes
 answer-violation = A safety property was violated
 answer-decree = Where the decision stands
 answer-refused = Nothing changed
-answer-refused-row = The action was refused
+answer-refused-row = It had no effect
 answer-refused-result = It was refused.
 
 ## Earlier accounts, in one line each
@@ -90,7 +90,7 @@ answer-not-the-leader =
         [one] { $nodes } wasn't the leader.
        *[other] None of them was the leader.
     }
-answer-spares-leader = That cut no link that { $leader } needs.
+answer-spares-leader = No link that { $leader } needs was affected.
 answer-challenged = { $nodes } began to look for a new leader
 answer-hopeless =
     { $count ->
@@ -325,11 +325,16 @@ answer-needs-nobody =
 answer-client-waits = The client is still waiting
 answer-wont-confirm = { $leader } won't confirm a write that could be lost.
 answer-client-confirmed = The client got a confirmation { $after }
-answer-copies-then =
-    { $count ->
-        [one] By then, only { $nodes } had a copy.
-       *[other] By then, { $nodes } had a copy.
-    }
+answer-waited-for-majority = { $node } answered once a majority had acknowledged it.
+answer-waited-for-isr = { $node } answered once every in-sync replica had fetched it.
+answer-waited-for-standby = { $node } answered once the standby had acknowledged it.
+answer-only-copy = By then, only { $node } had a copy.
+answer-still-stored =
+    { $nodes } still { $count ->
+        [one] has
+       *[other] have
+    } a copy
+answer-may-survive = Whether it survives depends on who leads next, and on later writes.
 answer-client-refused = The client got an error from { $node }
 answer-client-unsure = The client doesn't know the outcome
 answer-gave-up = { $node } couldn't confirm it: { $reason }.

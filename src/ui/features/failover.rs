@@ -8,7 +8,7 @@ use conclave_text::t;
 use leptos::prelude::*;
 
 /// The most rows that an account has.
-const MAX_ROWS: usize = 5;
+const MAX_ROWS: usize = 6;
 
 /// The rows as they were when the user clicked one. They stay while the run rests there, so that later rows remain in reach.
 #[derive(Clone, PartialEq)]

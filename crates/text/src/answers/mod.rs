@@ -10,11 +10,10 @@ mod writes;
 
 pub use earlier::{Earlier, FoldedAccount, earlier_accounts};
 
-use crate::action_text::describe_refusal;
 use crate::failover::{Account, FaultNamer, Row, RowKind, service_kind, tell, tell_stall};
 use crate::formatting::{format_duration, format_list, printed_span};
 use crate::headline::{Headline, Severity, headline};
-use crate::lookup::Words;
+use crate::lookup::{Words, sentence_case};
 use crate::store_damage::{damage_title, describe_damage, describe_rejection, rejection_title};
 use crate::store_writes::recent_fenced_write;
 use crate::t;
@@ -125,9 +124,7 @@ impl<'a> Teller<'a> {
     }
 
     fn tell_refusal(&self, reason: Option<Reason>) -> Told {
-        let action = self.account.actions.all().first().map(|first| &first.action);
-        let target = action.and_then(|it| it.target.filter(|_| !it.fault.changes_members()));
-        let why = describe_refusal(self.words, self.sim, target, reason.unwrap_or(Reason("nobody_fits")));
+        let why = self.describe_reason(reason.unwrap_or(Reason("nobody_fits")));
         let refusal = Row::new(RowKind::Result, Some(self.account.began), t!("answer-refused-row").into(), vec![why]);
         Told {
             title: Some(t!("answer-refused").into()),
@@ -154,6 +151,11 @@ impl<'a> Teller<'a> {
             let title = damage_title(self.sim.workload().job, &write);
             Row { is_alarming: true, ..Row::new(RowKind::Cost, mark, title, describe_damage(self.sim, &write).into()) }
         })
+    }
+
+    /// Why an action or a request was refused, as a sentence.
+    fn describe_reason(&self, reason: Reason) -> String {
+        sentence_case(&self.words.name("reason", reason.0)) + "."
     }
 
     fn is_by_user(&self) -> bool {

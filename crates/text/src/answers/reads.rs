@@ -4,7 +4,6 @@ use super::{Teller, Told, waiting_row};
 use crate::client_reads::{describe_stale_read, read_value};
 use crate::failover::{Row, RowKind};
 use crate::headline::has_checked_reads;
-use crate::lookup::sentence_case;
 use crate::t;
 use crate::user_text::printable;
 use conclave_engine::accounts::failover::Mark;
@@ -22,7 +21,7 @@ impl Teller<'_> {
         let node = read.process;
         let mark = Some(read.completed.map_or(self.account.began, |(at, event)| Mark { at, event }));
         let row = |title, text| Row::new(RowKind::Client, mark, title, vec![text]);
-        let why = reason.map(|reason| sentence_case(&self.words.name("reason", reason.0)) + ".").unwrap_or_default();
+        let why = reason.map(|reason| self.describe_reason(reason)).unwrap_or_default();
         match read.outcome {
             RequestOutcome::Pending => waiting_row(t!("answer-read-waits", node), String::new()),
             RequestOutcome::Unanswered => row(t!("answer-read-failed", node), t!("answer-crashed-first", node)),

@@ -123,7 +123,8 @@ impl Teller<'_> {
     fn margin_row(&self, situation: &Situation, leader: ProcessId, mark: Mark) -> Option<Row> {
         let past = self.past;
         let nodes = format_node_set(situation.successors);
-        let room = |spare: usize, what: &str| t!("answer-room", spare, count = spell_count(spare).to_lowercase(), what);
+        let room =
+            |spare: usize, what: &str| t!("answer-room", spare, count = sentence_case(&spell_count(spare)), what);
         let (title, text) = match (situation.basis, situation.service) {
             (_, Some((has, total))) => {
                 let needs = total / 2 + 1;

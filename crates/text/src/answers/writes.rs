@@ -3,9 +3,8 @@
 use super::{Teller, Told, format_value, waiting_row};
 use crate::failover::{Row, RowKind};
 use crate::formatting::{format_list, format_node_set, format_number, spell_count};
-use crate::lookup::sentence_case;
 use crate::t;
-use conclave_engine::accounts::writes::{ClientStatus, WriteTrail};
+use conclave_engine::accounts::writes::{ClientStatus, Reply, StoredCopy, WriteTrail};
 use conclave_engine::sim::facts::Standing;
 use conclave_engine::sim::{CommitRule, NodeSet, RequestId};
 use std::ops::RangeInclusive;
@@ -97,9 +96,23 @@ impl Teller<'_> {
         }
     }
 
+    /// A copy that a node fetched after the commit and a later repair belongs to that recovery instead.
+    fn own_copies(&self, trail: &WriteTrail) -> Vec<StoredCopy> {
+        let index = self.account.actions.all().first().map_or(0, |first| first.index);
+        let later = self.sim.history().actions.iter().skip(index).find(|action| !action.fault.is_client_request());
+        let until = later.zip(trail.committed).map(|(action, committed)| action.at.max(committed.at + 1));
+        trail
+            .copies
+            .iter()
+            .filter(|copy| copy.stored == trail.sent || until.is_none_or(|it| copy.stored.at < it))
+            .copied()
+            .collect()
+    }
+
     fn stored_row(&self, trail: &WriteTrail, fate: Fate) -> Option<Row> {
-        let first = trail.copies.first()?;
-        let stored: NodeSet = trail.copies.iter().map(|copy| copy.node).collect();
+        let copies = self.own_copies(trail);
+        let last = copies.iter().map(|copy| copy.stored).max()?;
+        let stored: NodeSet = copies.iter().map(|copy| copy.node).collect();
         let count = stored.len();
         let title = if count > 2 && count == usize::from(self.sim.topology().nodes) {
             t!("answer-stored-by-all", count = spell_count(count).to_lowercase())
@@ -115,7 +128,6 @@ impl Teller<'_> {
             Some(CommitRule::Alone) => t!("answer-needs-nobody", service = self.service),
             Some(CommitRule::Handover(_)) | None => String::new(),
         };
-        let last = trail.copies.iter().map(|copy| copy.stored).fold(first.stored, Ord::max);
         Some(Row::new(RowKind::Stored, Some(trail.reply.map_or(last, |reply| last.min(reply.mark))), title, vec![text]))
     }
 
@@ -129,23 +141,37 @@ impl Teller<'_> {
             );
             return Row { is_routine: !trail.copies.is_empty(), ..row };
         };
-        let after = self.after(reply.mark);
-        let reason = reply.reason.map(|reason| self.words.name("reason", reason.0));
-        let (title, text) = match (trail.status(self.sim), reason) {
+        let (title, text) = match (trail.status(self.sim), reply.reason) {
             (ClientStatus::Refused, reason) => {
-                (t!("answer-client-refused", node), reason.map(|it| sentence_case(&it) + ".").unwrap_or_default())
+                (t!("answer-client-refused", node), reason.map(|it| self.describe_reason(it)).unwrap_or_default())
             }
-            (ClientStatus::Unknown, Some(reason)) => {
-                (t!("answer-client-unsure").into(), t!("answer-gave-up", node, reason))
-            }
+            (ClientStatus::Unknown, Some(reason)) => (
+                t!("answer-client-unsure").into(),
+                t!("answer-gave-up", node, reason = self.words.name("reason", reason.0)),
+            ),
             (ClientStatus::Unknown, None) => (t!("answer-client-unsure").into(), t!("answer-crashed-first", node)),
-            _ => {
-                let count = reply.holders.len();
-                let copies = t!("answer-copies-then", nodes = format_node_set(reply.holders), count);
-                (t!("answer-client-confirmed", after), if count > 0 { copies } else { String::new() })
-            }
+            _ => (
+                t!("answer-client-confirmed", after = self.after(reply.mark)),
+                self.describe_confirmation(trail, reply),
+            ),
         };
         Row::new(RowKind::Client, Some(reply.mark), title, vec![text])
+    }
+
+    /// What the node had waited for before it confirmed the write.
+    fn describe_confirmation(&self, trail: &WriteTrail, reply: Reply) -> String {
+        let node = trail.receiver;
+        match trail.rule {
+            Some(CommitRule::Majority) if reply.holders.len() >= trail.quorum.0 => {
+                t!("answer-waited-for-majority", node)
+            }
+            Some(CommitRule::InSync { isr, .. }) if (isr - reply.holders).is_empty() => {
+                t!("answer-waited-for-isr", node)
+            }
+            Some(CommitRule::Standbys(_)) => t!("answer-waited-for-standby", node),
+            _ if reply.holders == node.into() => t!("answer-only-copy", node),
+            _ => String::new(),
+        }
     }
 
     /// What happened to the write after the client's answer, or without the client's knowledge.
@@ -164,6 +190,11 @@ impl Teller<'_> {
                 let nodes = trail.discarders();
                 let title = t!("answer-dropped-copies", nodes = format_node_set(nodes), count = nodes.len());
                 Some(Row::new(RowKind::Data, Some(trail.last_change()), title, vec![t!("answer-no-promise").into()]))
+            }
+            Fate::Unknown if !trail.holders().is_empty() => {
+                let nodes = trail.holders();
+                let title = t!("answer-still-stored", nodes = format_node_set(nodes), count = nodes.len());
+                Some(Row { is_routine: true, ..waiting_row(title, t!("answer-may-survive").into()) })
             }
             Fate::Committed if trail.status(self.sim) == ClientStatus::Unknown => {
                 Some(Row::new(RowKind::Data, trail.committed, t!("answer-committed-anyway").into(), Vec::new()))
