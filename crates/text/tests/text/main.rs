@@ -1,11 +1,17 @@
 //! Tests of headlines, explanations and the glossary.
 
+mod answers {
+    mod cases;
+    mod helpers;
+    mod menus;
+    mod random_runs;
+}
 mod failover {
     mod activity;
     mod cases;
     mod combined_faults;
     mod evidence;
-    mod helpers;
+    pub mod helpers;
     mod later_failovers;
     mod pace;
     mod replay;

@@ -77,7 +77,7 @@ pub fn assert_well_formed(player: &Player) {
     };
     assert!(account.rows.len() <= 5, "{}", context());
     for row in &account.rows {
-        assert!(row.text.split(". ").count() <= 2 && !row.title.contains(". "), "{}", context());
+        assert!(!row.text.contains(". ") && !row.title.contains(". "), "{}", context());
         assert!(row.title.split(' ').count() <= 20 && row.text.split(' ').count() <= 45, "{}", context());
         assert!(!row.in_full().contains("failover-") && !row.in_full().contains("  "), "{}", context());
     }

@@ -1,0 +1,109 @@
+//! Tries every action that a menu or a script offers, on every algorithm.
+
+use super::helpers::{CLUSTERS, assert_short, earlier, story};
+use crate::failover::helpers::{play, words};
+use conclave_engine::playback::player::Player;
+use conclave_engine::sim::faults::descriptions::ACTIONS;
+use conclave_engine::sim::{
+    Fault, LinkConfig, MILLISECOND, MessageSelector, NodeSet, ProcessId, ResumeOrder, SECOND, ShortText, Target,
+};
+use conclave_text::describe_refusal;
+
+/// The action that `template` stands for, aimed at `node`, and the fault that it repairs.
+fn aim(template: &Fault, node: ProcessId, peer: ProcessId) -> (Option<Fault>, Fault) {
+    let [target, to] = [node, peer].map(Target::Process);
+    let cut = Fault::CutLink { from: target, to, both: true };
+    let messages = MessageSelector::All { kind: None, from: Some(target), to: None };
+    let action = match template.with_target(target) {
+        Fault::CutLink { .. } => cut.clone(),
+        Fault::HealLink { .. } => Fault::HealLink { from: target, to, both: true },
+        Fault::Partition(_) => Fault::Partition(vec![Vec::new(), vec![target]]),
+        Fault::ConfigureLink { .. } => Fault::ConfigureLink {
+            from: target,
+            to,
+            both: true,
+            config: LinkConfig { latency: None, loss: Some(100_000) },
+        },
+        Fault::Drop(_) => Fault::Drop(messages),
+        Fault::Delay(..) => Fault::Delay(messages, 20 * MILLISECOND),
+        Fault::Write(_, to) => Fault::Write(ShortText::new("x=1").unwrap(), to),
+        Fault::ChangeMember(change, ..) => Fault::ChangeMember(change, target, Target::Leader),
+        Fault::SetVoters(change, ..) => Fault::SetVoters(change, NodeSet::up_to(5) - node.into(), Target::Leader),
+        action => action,
+    };
+    let fault = match action {
+        Fault::Restart(_) => Some(Fault::Crash(target)),
+        Fault::Resume(..) => Some(Fault::Pause(target)),
+        Fault::Rejoin(_) | Fault::Heal => Some(Fault::Isolate(target)),
+        Fault::HealLink { .. } => Some(cut),
+        _ => None,
+    };
+    (fault, action)
+}
+
+fn advance_timeouts(player: &mut Player, count: u64) {
+    player.advance(count * player.sim().failover_rules().timeout);
+}
+
+/// Everything on screen that tells what the user did.
+fn screen(player: &Player) -> String {
+    format!("{}\n{}", earlier(player).join("\n"), story(player))
+}
+
+fn try_action(cluster: &str, template: &Fault, is_on_leader: bool) {
+    let mut player = play(cluster, "", 0);
+    advance_timeouts(&mut player, 8);
+    let leader = player.sim().leader().unwrap_or(ProcessId::Node(1));
+    let others: Vec<ProcessId> = player.sim().topology().nodes().filter(|&node| node != leader).collect();
+    let (fault, action) = aim(template, if is_on_leader { leader } else { others[0] }, others[1]);
+    if let Some(fault) = fault {
+        player.apply_action(fault);
+        advance_timeouts(&mut player, 4);
+    }
+    let before = story(&player);
+    let context = format!("{action:?} in {cluster}");
+    if let Some(reason) = player.apply_action(action).rejection {
+        let refusal = describe_refusal(&words(&player), player.sim(), None, reason);
+        assert!(words(&player).find(&format!("reason.{}", reason.0)).is_some(), "{refusal}: {context}");
+        return;
+    }
+    let index = player.sim().history().actions.len() - 1;
+    for timeouts in [0, 1, 5] {
+        advance_timeouts(&mut player, timeouts);
+        assert_short(&player);
+        let entries = player.sim().accounts().entries();
+        let names_action = entries.iter().any(|entry| entry.actions().all().iter().any(|it| it.index == index));
+        assert!(names_action, "{context} has no account:\n{}", screen(&player));
+        assert!(
+            story(&player) != before && screen(&player).contains("You "),
+            "{context} is ignored:\n{}",
+            screen(&player)
+        );
+    }
+    assert!(!story(&player).contains("Too early to tell"), "{context} is never settled:\n{}", screen(&player));
+}
+
+#[test]
+fn the_story_answers_every_action_on_every_algorithm() {
+    // These only choose the next event, and Step by step explains them.
+    let is_step = |fault: &Fault| matches!(fault, Fault::Hold(_) | Fault::Expire(_) | Fault::Flush(_));
+    for cluster in CLUSTERS {
+        for template in ACTIONS.iter().filter(|it| !is_step(&it.fault)) {
+            try_action(cluster, &template.fault, true);
+            try_action(cluster, &template.fault, false);
+        }
+    }
+}
+
+#[test]
+fn a_script_gets_the_same_account_as_the_user() {
+    let scripted = play("raft", "at: 2s, pause: 3; at: 3s, resume: 3, order: inbox_first", 4);
+    let mut player = play("raft", "", 2);
+    let node = Target::Process(ProcessId::Node(3));
+    for action in [Fault::Pause(node), Fault::Resume(node, ResumeOrder::InboxFirst)] {
+        player.apply_action(action);
+        player.advance(SECOND);
+    }
+    assert!(story(&player).contains("You resumed N3"));
+    assert_eq!(screen(&player), screen(&scripted).replace("The scenario", "You"));
+}
