@@ -3,7 +3,7 @@
 use crate::formatting::{format_nodes, format_number};
 use crate::lookup::Words;
 use crate::t;
-use conclave_engine::sim::{DisplayValue, Inspection, QuorumCount, VoterStatus};
+use conclave_engine::sim::{DisplayValue, Inspection, ProcessId, QuorumCount, VoterStatus};
 
 /// Formats a node's quorum tally: `5 of 5 nodes responding, 3 needed`.
 pub fn format_tally(words: &Words, tally: &QuorumCount) -> String {
@@ -21,6 +21,7 @@ pub fn format_value(words: &Words, value: &DisplayValue) -> String {
         DisplayValue::Number(number) => format_number(*number),
         DisplayValue::Numbers(numbers) if numbers.is_empty() => t!("inspect-value-none").into(),
         DisplayValue::Numbers(numbers) => numbers.iter().map(|&n| format_number(n)).collect::<Vec<_>>().join(" "),
+        DisplayValue::PerNode(numbers) => format_per_node(numbers),
         DisplayValue::Process(process) => process.to_string(),
         DisplayValue::Processes(processes) => format_nodes(processes),
         DisplayValue::Term(term) => term.to_string(),
@@ -29,6 +30,12 @@ pub fn format_value(words: &Words, value: &DisplayValue) -> String {
         DisplayValue::Text(text) => text.clone(),
         DisplayValue::Empty => t!("inspect-value-none").into(),
     }
+}
+
+/// `N1: 3, N2: 2`, with no line break inside a pair.
+fn format_per_node(numbers: &[u64]) -> String {
+    let pair = |(node, &number)| format!("{}:\u{a0}{}", ProcessId::Node(node), format_number(number));
+    (1..).zip(numbers).map(pair).collect::<Vec<_>>().join(", ")
 }
 
 /// A sentence with a node's vote counts in the old and the new configuration during a membership change (joint
@@ -47,7 +54,12 @@ pub fn joint_tally(inspection: &Inspection) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conclave_engine::sim::ProcessId;
+
+    #[test]
+    fn per_node_values_name_their_nodes() {
+        let text = format_value(&Words::for_algorithm("raft"), &DisplayValue::PerNode(vec![3, 0, 2]));
+        assert_eq!(text.replace('\u{a0}', " "), "N1: 3, N2: 0, N3: 2");
+    }
 
     #[test]
     fn tally_shows_count_total_and_quorum() {

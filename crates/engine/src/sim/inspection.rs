@@ -49,6 +49,8 @@ pub trait Inspect<P: Protocol = Self> {
 pub enum DisplayValue {
     Number(u64),
     Numbers(Vec<u64>),
+    /// One number for each node, starting with N1.
+    PerNode(Vec<u64>),
     Process(ProcessId),
     Processes(Vec<ProcessId>),
     Term(Term),

@@ -82,9 +82,13 @@ fn row_fact(inspection: &Inspection, key: &str) -> Option<Fact> {
     let row_value = &inspection.rows.iter().chain(&inspection.card).find(|row| row.id == id)?.value;
     match (row_value, suffix) {
         (DisplayValue::Number(value), "") => number(*value),
-        (DisplayValue::Numbers(values), "") => text(values.iter().map(u64::to_string).collect::<Vec<_>>().join(" ")),
-        (DisplayValue::Numbers(values), "length") => number(values.len() as u64),
-        (DisplayValue::Numbers(values), "last") => Some(values.last().map_or(Fact::Empty, |&last| Fact::Number(last))),
+        (DisplayValue::Numbers(values) | DisplayValue::PerNode(values), "") => {
+            text(values.iter().map(u64::to_string).collect::<Vec<_>>().join(" "))
+        }
+        (DisplayValue::Numbers(values) | DisplayValue::PerNode(values), "length") => number(values.len() as u64),
+        (DisplayValue::Numbers(values) | DisplayValue::PerNode(values), "last") => {
+            Some(values.last().map_or(Fact::Empty, |&last| Fact::Number(last)))
+        }
         (DisplayValue::Process(target), "") => Some(process(Some(*target))),
         (DisplayValue::Processes(processes), "") => list(processes.iter().copied()),
         (DisplayValue::Processes(processes), "length") => number(processes.len() as u64),

@@ -394,7 +394,7 @@ impl Serialize for StateValue {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match &self.0 {
             DisplayValue::Number(number) => number.serialize(serializer),
-            DisplayValue::Numbers(numbers) => numbers.serialize(serializer),
+            DisplayValue::Numbers(numbers) | DisplayValue::PerNode(numbers) => numbers.serialize(serializer),
             DisplayValue::Process(process) => ProcessJson(*process).serialize(serializer),
             DisplayValue::Processes(processes) => serializer.collect_seq(processes.iter().copied().map(ProcessJson)),
             DisplayValue::Term(term) => TermJson::from(*term).serialize(serializer),

@@ -102,7 +102,9 @@ pub fn format_ms(at: Micros) -> String {
 pub fn format_value(value: &DisplayValue) -> String {
     match value {
         DisplayValue::Number(number) => number.to_string(),
-        DisplayValue::Numbers(numbers) => numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(", "),
+        DisplayValue::Numbers(numbers) | DisplayValue::PerNode(numbers) => {
+            numbers.iter().map(u64::to_string).collect::<Vec<_>>().join(", ")
+        }
         DisplayValue::Process(process) => process.to_string(),
         DisplayValue::Processes(processes) => format_processes(processes),
         DisplayValue::Term(term) => term.to_string(),

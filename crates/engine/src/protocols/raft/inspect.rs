@@ -202,9 +202,9 @@ fn add_leader_state(leader: &Leader, raft: &Raft, inspection: &mut Inspection) {
     // The leader doesn't replicate to itself, so its own next index is one past its log.
     let next_index =
         |node| if node == me { raft.log.last_index() + 1 } else { leader.progress[progress_index(node)].next_index };
-    inspection.add_row("next", DisplayValue::Numbers(topology.nodes().map(next_index).collect()));
+    inspection.add_row("next", DisplayValue::PerNode(topology.nodes().map(next_index).collect()));
     let match_indexes = leader.progress.iter().map(|progress| progress.match_index).collect();
-    inspection.add_row("match", DisplayValue::Numbers(match_indexes));
+    inspection.add_row("match", DisplayValue::PerNode(match_indexes));
     inspection.add_row("transfer", leader.transfer_target.map_or(DisplayValue::Empty, DisplayValue::Process));
     inspection.add_row("writes_pending", DisplayValue::Number(leader.pending_writes.len() as u64));
     inspection.add_row("reads_pending", DisplayValue::Number(leader.pending_reads.len() as u64));
