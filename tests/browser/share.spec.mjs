@@ -45,6 +45,24 @@ test("a copied link opens the same moment, with the user's actions", async ({ pa
   await expect(other.title).toHaveText(await play.title.textContent());
 });
 
+test("a link opens the sender's tabs, in a new window or over another run", async ({ page, context, appUrl }) => {
+  const [play, share] = [new PlayPage(page), new ShareDialog(page)];
+  await play.tab("Log").click();
+  await play.tab("Inspect").click();
+  await share.open();
+  await expect(share.output).toHaveValue(`${appUrl}${ROUTE}&tab=log,inspect`);
+  await page.evaluate(() => localStorage.removeItem("conclave.panels"));
+  const other = new PlayPage(await openTab(context, await share.output.inputValue()));
+  await expect(other.openTab).toHaveText("Inspect");
+  await expect(other.tab("Log")).toHaveAttribute("aria-expanded", "true");
+
+  await other.page.goto(`${appUrl}#/play/raft?n=3&tab=pseudocode`);
+  await expect(other.openTab).toHaveText("Pseudocode");
+  await other.page.goto(`${appUrl}#/play/zab`);
+  await expect(other.algorithmPicker).toContainText("Zab");
+  await expect(other.openTab).toHaveText("Pseudocode");
+});
+
 test("the dialog stays open if it is reopened before the browser reports that it closed", async ({ page }) => {
   const share = new ShareDialog(page);
   await share.open();

@@ -43,8 +43,7 @@ pub fn apply_route(session: Session, route: &AppRoute) -> Vec<String> {
 
 /// The appearance parameters that autosave keeps in the URL, such as `&theme=dark`.
 pub fn appearance_query(view: &ViewOptions) -> String {
-    let appearance = ViewOptions { theme: view.theme, presentation: view.presentation, ..ViewOptions::default() };
-    appearance.parameters().iter().map(|(key, value)| format!("&{key}={value}")).collect()
+    ViewOptions { theme: view.theme, presentation: view.presentation, ..ViewOptions::default() }.query_suffix()
 }
 
 /// Pauses the first time that playback passes `stop`.

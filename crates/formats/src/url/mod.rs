@@ -17,7 +17,7 @@ pub use lab::{CUSTOM_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, TrialId};
 pub use learn::LearnPage;
 pub use run_parameters::{RunSpec, fits_short_url, short_url};
 pub use safe_link::safe_link;
-pub use view_options::{Controls, ViewOptions};
+pub use view_options::{Controls, SharedTab, ViewOptions};
 
 use crate::link::{ShareLink, SharedRun, link_payload};
 use conclave_engine::protocols::URL_ALIASES;

@@ -29,6 +29,29 @@ impl Controls {
     }
 }
 
+/// A tab of the Play page that a link can open.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SharedTab {
+    Fencing,
+    Pseudocode,
+    /// Shows the logs on the stage, so it can be open along with another tab.
+    Log,
+    Inspect,
+}
+
+impl SharedTab {
+    const ALL: [Self; 4] = [Self::Fencing, Self::Pseudocode, Self::Log, Self::Inspect];
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Fencing => "fencing",
+            Self::Pseudocode => "pseudocode",
+            Self::Log => "log",
+            Self::Inspect => "inspect",
+        }
+    }
+}
+
 /// The embedded player's optional panels, by the names that the `show=` URL parameter uses.
 pub const EMBED_PANELS: [&str; 6] = ["store", "key", "log", "timeline", "say", "code"];
 
@@ -54,6 +77,8 @@ pub struct ViewOptions {
     pub caption: Option<String>,
     /// Which of the `EMBED_PANELS` to show. With `None`, the player's size decides.
     pub panels: Option<[bool; EMBED_PANELS.len()]>,
+    /// The tabs to open on the Play page.
+    pub tabs: Vec<SharedTab>,
     /// Skip the questions in a lesson.
     pub skip_questions: bool,
     /// The UI language that the URL requests, as a BCP 47 tag. The web app, not this crate, knows whether it has that
@@ -87,6 +112,7 @@ impl ViewOptions {
                 "ask" => view.skip_questions = value == "0",
                 "caption" => view.caption = sanitize_caption(&parameter.form_value()),
                 "show" => view.panels = Some(parse_panels(&parameter.form_value(), errors)),
+                "tab" => view.tabs = parse_tabs(&value, errors),
                 _ => {}
             }
         }
@@ -123,9 +149,16 @@ impl ViewOptions {
             if panels.contains(&true) { shown.collect::<Vec<_>>().join(",") } else { ",".into() }
         };
         add("show", self.panels.map(list_panels));
+        let tabs: Vec<_> = self.tabs.iter().map(|tab| tab.name()).collect();
+        add("tab", (!tabs.is_empty()).then(|| tabs.join(",")));
         add("ask", self.skip_questions.then(|| "0".to_owned()));
         add("lang", self.language.clone());
         pairs
+    }
+
+    /// The `parameters` as the end of a query, such as `&theme=dark`. Values aren't escaped, so this suits no caption.
+    pub fn query_suffix(&self) -> String {
+        self.parameters().iter().map(|(key, value)| format!("&{key}={value}")).collect()
     }
 }
 
@@ -151,4 +184,15 @@ fn parse_panels(list: &str, errors: &mut Vec<RouteError>) -> [bool; EMBED_PANELS
         }
     }
     panels
+}
+
+fn parse_tabs(list: &str, errors: &mut Vec<RouteError>) -> Vec<SharedTab> {
+    let mut tabs = Vec::new();
+    for name in list.split(|c: char| !c.is_alphanumeric()).filter(|name| !name.is_empty()) {
+        match SharedTab::ALL.into_iter().find(|tab| tab.name() == name) {
+            Some(tab) => tabs.push(tab),
+            None => errors.push(RouteError::invalid_parameter("tab", name, t!("url-fallback-remaining"))),
+        }
+    }
+    tabs
 }

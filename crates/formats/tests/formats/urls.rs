@@ -8,7 +8,8 @@ use conclave_engine::sim::{FencingMode, Job, SECOND};
 use conclave_formats::Setup;
 use conclave_formats::link::{LinkError, ShareLink};
 use conclave_formats::url::{
-    AppRoute, Comparison, Controls, LabRoute, LearnPage, Page, RouteError, RunSpec, TrialId, Url, ViewOptions,
+    AppRoute, Comparison, Controls, LabRoute, LearnPage, Page, RouteError, RunSpec, SharedTab, TrialId, Url,
+    ViewOptions,
 };
 use conclave_render::Theme;
 use proptest::prelude::*;
@@ -56,6 +57,13 @@ fn handwritten_urls_select_a_run() {
     // Query parameters before the fragment apply too, but those in the fragment take precedence.
     assert_eq!(parse_setup("?n=4&seed=9#/play/bully?seed=3").scenario.nodes, 4);
     assert_eq!(parse_setup("?n=4&seed=9#/play/bully?seed=3").scenario.seed, 3);
+}
+
+#[test]
+fn an_unknown_tab_is_reported_and_the_others_open() {
+    let route = AppRoute::parse("#/play/raft?tab=log,report,Fencing");
+    assert_eq!((route.view.tabs, route.errors.len()), (vec![SharedTab::Log, SharedTab::Fencing], 1));
+    assert_eq!(AppRoute::parse("#/play/raft").view.tabs, []);
 }
 
 #[test]
@@ -334,6 +342,7 @@ fn any_view_options() -> impl Strategy<Value = ViewOptions> {
             controls,
             caption: Some(caption),
             panels,
+            tabs: if present { vec![SharedTab::Log, SharedTab::Inspect] } else { Vec::new() },
             skip_questions: unasked,
             language: in_other_language.then(|| "de".into()),
         },

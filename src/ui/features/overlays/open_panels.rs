@@ -2,6 +2,7 @@
 
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::browser::storage::{Area, storage_key};
+use conclave_formats::url::SharedTab;
 use leptos::prelude::*;
 use std::mem::replace;
 
@@ -32,6 +33,13 @@ const STORED_TABS: [(&str, Tab); 5] = [
     ("events", Tab::Inspect),
     ("promises", Tab::Inspect),
     ("store", Tab::Fencing),
+];
+
+const SHARED_TABS: [(SharedTab, Tab); 4] = [
+    (SharedTab::Fencing, Tab::Fencing),
+    (SharedTab::Pseudocode, Tab::Pseudocode),
+    (SharedTab::Log, Tab::Log),
+    (SharedTab::Inspect, Tab::Inspect),
 ];
 
 #[derive(Clone, Copy)]
@@ -82,6 +90,22 @@ impl OpenPanels {
     /// Records whether the stage shows the board.
     pub fn report_board(self, is_shown: bool) {
         self.set_has_board.maybe_update(|old| replace(old, is_shown) != is_shown);
+    }
+
+    /// The open tabs, for a link to name.
+    pub fn shared_tabs(self) -> Vec<SharedTab> {
+        let is_open = |tab| if tab == Tab::Log { self.board_choice.get() == Some(true) } else { self.is_open(tab) };
+        SHARED_TABS.into_iter().filter(|&(_, tab)| is_open(tab)).map(|(shared, _)| shared).collect()
+    }
+
+    /// Opens the tabs that a link names, in place of the user's. A link without tabs changes nothing.
+    pub fn open_shared_tabs(self, tabs: &[SharedTab]) {
+        if tabs.is_empty() {
+            return;
+        }
+        let named = SHARED_TABS.into_iter().filter(|(shared, _)| tabs.contains(shared));
+        self.set_tab.set(named.map(|(_, tab)| tab).find(|&tab| tab != Tab::Log));
+        self.choose_board(tabs.contains(&SharedTab::Log).then_some(true));
     }
 
     /// Saves every change from now on.

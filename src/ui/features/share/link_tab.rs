@@ -4,9 +4,11 @@ use super::base_url::BaseUrl;
 use super::offline_export::OfflineExport;
 use super::run_links::run_query;
 use super::start_position::{EventField, StartMode, StartPosition};
+use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::copy_button::CopyField;
 use conclave_formats::link::LONG_LINK_CHARS;
+use conclave_formats::url::ViewOptions;
 use conclave_text::messages::share_dialog;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -20,9 +22,11 @@ pub fn LinkTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let (exercise_url, homework_url) =
         (format!("#/learn/exercises/new?s={payload}"), format!("#/learn/homework?s={payload}"));
     let limit_error = session.link().check_limits().err();
+    let tabs = untrack(|| Overlays::from_context().panels.shared_tabs());
+    let tabs = ViewOptions { tabs, ..ViewOptions::default() }.query_suffix();
     let url = Memo::new(move |_| {
         let moment = start.parameter(&query).map_or_else(String::new, |moment| format!("&t={moment}"));
-        format!("{}#/play/{protocol}?{query}{moment}", base_url.url.get())
+        format!("{}#/play/{protocol}?{query}{moment}{tabs}", base_url.url.get())
     });
     let fragment = Signal::derive(move || url.with(|url| url[url.find('#').unwrap_or(url.len())..].to_owned()));
     let radio = move |name: &'static str, value: StartMode| {

@@ -7,6 +7,7 @@ use crate::ui::browser::loading::protocols::load_all_protocols;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::experiments::open_trial;
+use crate::ui::features::overlays::Overlays;
 use crate::ui::session::{Session, autosave, url_options};
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_formats::url::{AppRoute, LabRoute, Page, RunSpec, TrialId};
@@ -44,8 +45,12 @@ fn build_page(route: AppRoute, reopen: Callback<()>) -> AnyView {
     }
     let preferences = Preferences::load(view.theme, view.presentation, true);
     let (appearance_query, locked) = (url_options::appearance_query(view), view.locked);
-    let opens_exam = tool == Some(TeachingTool::Exam);
-    view! { <PlayPage session preferences alerts reopen appearance_query locked opens_exam/> }.into_any()
+    let tabs = view.tabs.clone();
+    let open_overlays: Box<dyn FnOnce(Overlays)> = Box::new(move |overlays| {
+        overlays.exam.set(tool == Some(TeachingTool::Exam));
+        overlays.panels.open_shared_tabs(&tabs);
+    });
+    view! { <PlayPage session preferences alerts reopen appearance_query locked open_overlays/> }.into_any()
 }
 
 chunk! { lab:

@@ -4,6 +4,7 @@ use crate::ui::browser::history::{self, Occasion};
 use crate::ui::browser::listeners::add_window_listener;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::scope::LatestTask;
+use crate::ui::features::overlays::Overlays;
 use crate::ui::features::url_loading;
 use crate::ui::session::url_options::apply_route;
 use crate::ui::session::{Session, autosave};
@@ -43,6 +44,7 @@ fn open_current_url(session: Session, alerts: Alerts, reopen: Callback<()>) {
     };
     autosave::save_to_storage(session);
     history::mark_active();
+    Overlays::from_context().panels.open_shared_tabs(&route.view.tabs);
     if autosave::restore_from_history(session) {
         return alerts.page.set(Vec::new());
     }

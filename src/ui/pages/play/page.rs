@@ -65,12 +65,15 @@ pub fn PlayPage(
     /// Disables the shortcuts that change the run.
     #[prop(optional)]
     locked: bool,
-    /// Opens the form for "Who can be elected?"
+    /// Opens the tabs and dialogs that the URL asks for.
     #[prop(optional)]
-    opens_exam: bool,
+    open_overlays: Option<Box<dyn FnOnce(Overlays)>>,
     #[prop(optional)] is_default_route: bool,
 ) -> impl IntoView {
-    Overlays::provide().exam.set(opens_exam);
+    let overlays = Overlays::provide();
+    if let Some(open) = open_overlays {
+        open(overlays);
+    }
     provide_context(preferences);
     provide_context(alerts);
     let signals = StageSignals::new();
