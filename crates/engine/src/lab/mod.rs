@@ -26,4 +26,4 @@ pub use placement::{RegionLoss, RoundTrip, commit_round_trip, region_loss, survi
 pub use samples::Samples;
 pub use summary::{QUANTILES, Summary, sorted_values};
 pub use timing_check::{Timing, TimingProblem};
-pub use trial::TrialRunner;
+pub use trial::{RunningTrial, TrialRunner};

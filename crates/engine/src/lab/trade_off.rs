@@ -52,8 +52,11 @@ fn fastest_after(points: &[TradeOffPoint], is_over_limit: impl Fn(&TradeOffPoint
     if points.first()?.spurious_per_hour >= points.last()?.spurious_per_hour {
         longest_first.reverse();
     }
-    let candidates = longest_first.into_iter().take_while(|&index| !is_over_limit(&points[index]));
-    candidates.min_by_key(|&index| (points[index].failover, index))
+    let candidates: Vec<usize> =
+        longest_first.into_iter().take_while(|&index| !is_over_limit(&points[index])).collect();
+    let fastest = candidates.iter().map(|&index| points[index].failover).min()?;
+    // Within 1%, the difference is noise, and the shorter timeout wins.
+    candidates.into_iter().rfind(|&index| points[index].failover - fastest <= fastest / 100)
 }
 
 #[cfg(test)]
@@ -94,6 +97,15 @@ mod tests {
         assert_eq!(fastest_within(&points, 5.0), Some(2));
         points.reverse();
         assert_eq!(fastest_within(&points, 5.0), Some(1));
+    }
+
+    #[test]
+    fn picks_the_shortest_timeout_if_the_failover_time_does_not_depend_on_it() {
+        let mut points = curve(&[0.0; 3]);
+        for (point, failover) in points.iter_mut().zip([326_100, 325_800, 326_000]) {
+            point.failover = failover;
+        }
+        assert_eq!(fastest_within(&points, 5.0), Some(0));
     }
 
     #[test]

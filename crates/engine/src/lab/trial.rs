@@ -80,6 +80,17 @@ pub struct TrialRunner {
     plan: MeasurementPlan,
 }
 
+/// The progress of a run that a `TrialRunner` has started.
+#[derive(Default)]
+pub struct RunningTrial {
+    result: TrialResult,
+    /// The totals at the start of measurement. `None` until then.
+    baseline: Option<Counters>,
+    until: Micros,
+    /// Whether the event that ends the measurement has occurred.
+    is_over: bool,
+}
+
 /// The simulation's running totals, such as messages sent. Metrics are differences between two such snapshots.
 #[derive(Clone, Copy, Default)]
 struct Counters {
@@ -121,29 +132,45 @@ impl TrialRunner {
     }
 
     pub fn run(&mut self, seed: u64) -> TrialResult {
-        let (sim, plan) = (self.simulation.as_mut(), self.plan);
+        let mut trial = self.start(seed);
+        loop {
+            if let Some(result) = self.resume(&mut trial, u64::MAX) {
+                return result;
+            }
+        }
+    }
+
+    /// Starts a run for `resume` to carry out in parts. It replaces the runner's previous run.
+    pub fn start(&mut self, seed: u64) -> RunningTrial {
+        let sim = self.simulation.as_mut();
         sim.restart(seed);
         self.scheduler.restart(seed);
-        let mut result = TrialResult::default();
-        let mut baseline = None;
-        let mut until = MAX_WARMUP;
-        if plan.since == MeasureFrom::Start {
+        let mut trial = RunningTrial { until: MAX_WARMUP, ..RunningTrial::default() };
+        if self.plan.since == MeasureFrom::Start {
             // Count the messages sent during boot, but not the terms loaded from disk.
             let initial = Counters { term: highest_term(sim), ..Counters::default() };
-            until = plan.limit;
-            result.started = true;
-            result.record_roles(sim, &initial);
-            baseline = Some(initial);
+            trial.until = self.plan.limit;
+            trial.result.started = true;
+            trial.result.record_roles(sim, &initial);
+            trial.baseline = Some(initial);
         }
-        let mut is_over = false;
-        while let Some(next) = self.scheduler.peek(sim, &[]).filter(|&(at, _)| at <= until) {
+        trial
+    }
+
+    /// Continues `trial` for at most `max_steps` steps. Returns its result if it has ended.
+    pub fn resume(&mut self, trial: &mut RunningTrial, max_steps: u64) -> Option<TrialResult> {
+        let (sim, plan) = (self.simulation.as_mut(), self.plan);
+        let RunningTrial { result, baseline, until, is_over } = trial;
+        let mut steps_left = max_steps;
+        while let Some(next) = self.scheduler.peek(sim, &[]).filter(|&(at, _)| at <= *until) {
+            steps_left = steps_left.checked_sub(1)?;
             let changes = self.scheduler.execute(sim, &[], next);
-            match (&baseline, next.1) {
+            match (&*baseline, next.1) {
                 (None, NextStep::Script(entry)) if plan.since == MeasureFrom::Entry(entry) => {
                     result.started = true;
                     result.started_at = sim.now();
-                    until = sim.now().saturating_add(plan.limit);
-                    baseline = Some(Counters::capture(sim, &plan));
+                    *until = sim.now().saturating_add(plan.limit);
+                    *baseline = Some(Counters::capture(sim, &plan));
                 }
                 (Some(baseline), _) => {
                     if changes.role_states {
@@ -152,9 +179,9 @@ impl TrialRunner {
                     if result.first_write.is_none() && sim.store().stats.accepted > baseline.accepted {
                         result.record_write(sim, baseline);
                     }
-                    if !is_over && result.is_over(plan.until) {
-                        is_over = true;
-                        until = until.min(sim.now().saturating_add(plan.settle));
+                    if !*is_over && result.is_over(plan.until) {
+                        *is_over = true;
+                        *until = sim.now().saturating_add(plan.settle).min(*until);
                         if plan.settle == 0 {
                             break;
                         }
@@ -163,11 +190,12 @@ impl TrialRunner {
                 (None, _) => {}
             }
         }
-        let Some(baseline) = baseline else { return result };
-        let end = if is_over && plan.settle == 0 { sim.now() } else { until };
-        sim.advance_to(end);
-        result.record_counts(sim, &baseline, &plan);
-        result
+        if let Some(baseline) = baseline {
+            let end = if *is_over && plan.settle == 0 { sim.now() } else { *until };
+            sim.advance_to(end);
+            result.record_counts(sim, baseline, &plan);
+        }
+        Some(*result)
     }
 }
 
