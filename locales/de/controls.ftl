@@ -200,7 +200,7 @@ timeout-picker = Timeout
 timeout-detection = Timeout der Ausfallerkennung
 timeout-loss = Paketverlust
 timeout-note =
-    Ein kürzerer Timeout bemerkt Ausfälle früher, löst aber mehr Fehlalarme aus. { $has_faults ->
+    { $has_faults ->
         [true] Jede Änderung wiederholt deine Fehler beim jeweiligen Leader.
        *[false] Jede Änderung startet den Lauf neu.
     }

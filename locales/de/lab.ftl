@@ -214,6 +214,8 @@ lab-column-false-elections = Unnötige Wahlen pro Stunde
 
 # Marks the timeout that lab-answer-timeout names.
 lab-plot-recommended = empfohlen
+lab-cluster-timeouts-about = Dieses Diagramm verwendet Einstellungen und Netzwerk deines Laufs ({ $algorithm }, Clustergröße { $nodes }). Ein kurzer Timeout kann einen abgestürzten Leader schneller ersetzen, ersetzt aber auch öfter einen intakten.
+lab-cluster-timeouts-note = Als unnötige Wahl zählt jeder neue Leader in einem Lauf, in dem kein Knoten abstürzt. Das sind die Fehlalarme aus dem Timeout-Menü, pro Stunde statt pro Minute. Zab bemerkt einen Absturz an den geschlossenen Verbindungen des Leaders, sein Failover hängt also nicht vom Timeout ab.
 lab-timeouts-title = Was jeder Timeout kostet
 lab-limit-label = Dein Limit für unnötige Wahlen pro Stunde
 lab-plot-time = Zeit

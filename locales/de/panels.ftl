@@ -631,3 +631,17 @@ files-run-current = aktueller Lauf
 embed-replay = Wiederholen
 menu-back-to-run = Zurück zu { $run }
 menu-saved-runs = Frühere Läufe
+
+## What the chosen timeout costs
+
+timeout-costs-failover = Typischer Failover
+timeout-costs-false-alarms = Fehlalarme pro Minute
+timeout-costs-no-failover = Kein neuer Leader
+timeout-costs-no-leader = Kein Leader
+timeout-costs-measuring = Ein Fehlalarm ersetzt einen intakten Leader. Messung läuft…
+timeout-costs-basis =
+    Ein Fehlalarm ersetzt einen intakten Leader. Aus je { $runs ->
+        [one] einem Lauf
+       *[other] { $runs } Läufen
+    } mit und ohne Absturz.
+timeout-costs-lab = Timeouts im Labor vergleichen

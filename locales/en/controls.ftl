@@ -211,7 +211,7 @@ timeout-picker = Timeout
 timeout-detection = Failure detection timeout
 timeout-loss = Packet loss
 timeout-note =
-    A shorter timeout detects a crash sooner, but causes more false alarms. { $has_faults ->
+    { $has_faults ->
         [true] Each change replays your faults against whichever node then leads.
        *[false] Each change restarts the run.
     }

@@ -211,6 +211,8 @@ lab-column-false-elections = Spurious elections per hour
 
 # Marks the timeout that lab-answer-timeout names.
 lab-plot-recommended = recommended
+lab-cluster-timeouts-about = This chart uses your run's settings and network ({ $algorithm }, cluster size { $nodes }). A short timeout can replace a crashed leader sooner, but it also replaces healthy leaders more often.
+lab-cluster-timeouts-note = A spurious election is counted whenever a node becomes leader in a run in which no node crashes. These are the false alarms of the Timeout menu, per hour instead of per minute. Zab notices a crash when the leader's connections close, so its failover time doesn't depend on the timeout.
 lab-timeouts-title = What each timeout costs
 lab-limit-label = Your limit on spurious elections per hour
 lab-plot-time = time

@@ -644,3 +644,17 @@ files-run-current = current run
 embed-replay = Replay
 menu-back-to-run = Back to { $run }
 menu-saved-runs = Earlier runs
+
+## What the chosen timeout costs
+
+timeout-costs-failover = Typical failover
+timeout-costs-false-alarms = False alarms per minute
+timeout-costs-no-failover = No new leader
+timeout-costs-no-leader = No stable leader
+timeout-costs-measuring = A false alarm replaces a healthy leader. Measuring…
+timeout-costs-basis =
+    A false alarm replaces a healthy leader. Based on { $runs ->
+        [one] one run
+       *[other] { $runs } runs
+    } with a crash and { $runs } without.
+timeout-costs-lab = Compare timeouts in the Lab

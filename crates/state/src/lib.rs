@@ -23,5 +23,6 @@ pub mod step_choices;
 pub mod story_pacer;
 pub mod teaching_tool;
 pub mod timeline;
+pub mod timeout_costs;
 pub mod timeout_tuning;
 pub mod trial_pacer;

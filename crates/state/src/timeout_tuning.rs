@@ -62,7 +62,8 @@ impl Timeout {
         self.settings.iter().any(|&(own, _)| own == key)
     }
 
-    fn apply(&self, scenario: &Scenario) -> Scenario {
+    /// `scenario` with this timeout.
+    pub fn apply(&self, scenario: &Scenario) -> Scenario {
         let mut scenario = scenario.clone();
         scenario.settings.retain(|&(key, _)| !self.has_setting(key));
         scenario.settings.extend(self.settings.iter().filter(|(_, value)| *value != Value::Duration(0)));

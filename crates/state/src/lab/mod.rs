@@ -2,6 +2,7 @@
 
 pub mod case_results;
 pub mod claims;
+pub mod cluster_timeouts;
 mod conditions;
 pub mod label_placement;
 pub mod readings;

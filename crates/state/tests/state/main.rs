@@ -19,5 +19,6 @@ mod search;
 mod setting_groups;
 mod teaching_tools;
 mod timeline;
+mod timeout_costs;
 mod timeout_tuning;
 mod trial_pacer;

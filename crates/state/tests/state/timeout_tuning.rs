@@ -8,7 +8,7 @@ use conclave_state::timeout_tuning::{Timeout, replay};
 
 #[test]
 fn each_fault_strikes_the_leader_again_and_the_wait_follows_the_timeout() {
-    for route in ["raft", "paxos", "zab", "bully", "ring", "zookeeper", "lease", "appointed", "lease?preset=patroni"] {
+    for route in ["raft", "paxos", "zab", "bully", "ring", "zookeeper", "lease", "appointed", "lease?timing=patroni"] {
         let mut run = paused_at(route, 3 * SECOND);
         let current = Timeout::of(run.sim()).unwrap();
         for _ in 0..2 {

@@ -29,6 +29,7 @@ pub fn main_setting(id: &str) -> Option<&'static str> {
         "algorithms" => Some("work.takes"),
         "failover" => Some("detection_timeout"),
         "trade-off" => Some("pauses.length"),
+        "timeouts" => Some("wires.loss"),
         "figure-16" | "figure-16-range" | "wide-area" => Some("wires.latency"),
         _ => None,
     }

@@ -11,6 +11,7 @@ mod service;
 mod setting_changes;
 mod setting_row;
 mod setup_fields;
+mod timeout_costs;
 mod timeout_menu;
 mod timing_status;
 

@@ -1,5 +1,7 @@
 //! The Timeout menu: two sliders that replay the user's faults with another timeout or packet loss.
 
+use super::timeout_costs::load_costs;
+use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::scope::scoped;
 use crate::ui::session::{Session, autosave};
@@ -31,9 +33,10 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
         Some(outcome) => t!("timeout-before", outcome),
         None => t!("timeout-note", has_faults),
     };
+    let choice = Signal::derive(move || (timeouts[timeout.get()].clone(), losses[loss.get()]));
     let on_change = Callback::new(move |()| {
         let chosen = (timeout.get_untracked(), loss.get_untracked());
-        let Some(replay) = replay(&original, &timeouts[chosen.0], losses[chosen.1]) else { return };
+        let Some(replay) = choice.with_untracked(|(timeout, loss)| replay(&original, timeout, *loss)) else { return };
         let recording = if chosen == start { original.clone() } else { replay.recording };
         autosave::with_history_entry(session, || session.replay_variant(recording, replay.from));
         session.set_playing(!prefers_reduced_motion());
@@ -44,6 +47,7 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
     Some(view! {
         <Slider label=t!("timeout-detection") stops=timeout_stops position=timeout on_change/>
         <Slider label=t!("timeout-loss") stops=loss_stops position=loss on_change/>
+        <div class="timeout-costs"><Lazy load=move || load_costs(session, choice)/></div>
         <p class="menu-note">{note}</p>
     })
 }

@@ -11,6 +11,7 @@ use conclave_formats::syntax::json_pretty;
 use conclave_formats::syntax::parser::{self, Json};
 use conclave_formats::url::{CUSTOM_EXPERIMENT_ID, LabRoute};
 use conclave_learn::content::{self, ContentError};
+use conclave_state::lab::cluster_timeouts;
 use conclave_state::lab::setting_values::document_path;
 use conclave_text::t;
 
@@ -55,18 +56,26 @@ impl LoadError {
 
 /// Fetches or builds the experiment that `route` names, applies the URL's setting overrides and validates it.
 pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadError> {
+    let compares_timeouts = route.experiment == cluster_timeouts::ID;
     let text = if route.experiment == CUSTOM_EXPERIMENT_ID {
         route.custom.to_document()?
     } else {
-        fetch_text_with_retry(&format!("lab/{}.json", route.experiment)).await?
+        let file = if compares_timeouts { cluster_timeouts::TEMPLATE_ID } else { &route.experiment };
+        fetch_text_with_retry(&format!("lab/{file}.json")).await?
     };
     let mut json = content::parse_json(&text)?;
+    if compares_timeouts {
+        cluster_timeouts::clear_cluster(&mut json);
+    }
     for (path, value) in &route.overrides {
         let not_json = |_| LoadError::OverrideValue { path: path.clone(), value: value.clone() };
         field_path::set(&mut json, &document_path(path), &parser::parse(value).map_err(not_json)?)?;
     }
-    let document = json_pretty::format_document(&json);
     load_all_protocols().await.map_err(|ChunkLoadError| LoadError::Chunk)?;
+    if compares_timeouts {
+        cluster_timeouts::fit_to_cluster(&mut json);
+    }
+    let document = json_pretty::format_document(&json);
     let mut experiment = experiment_from_json(&json).map_err(LoadError::Invalid)?;
     let display = &mut experiment.display;
     let is_published = display.references.iter().any(|it| matches!(it.points, ReferencePoints::Inline(_)));

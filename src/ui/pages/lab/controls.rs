@@ -6,14 +6,15 @@ use super::state::LabState;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::lab::job_scheduler::{Phase, Progress};
 use conclave_formats::url::{CUSTOM_EXPERIMENT_ID, MAX_WEB_TRIALS};
+use conclave_state::lab::cluster_timeouts::original_overrides;
 use conclave_text::messages::lab_page;
 use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
 pub fn LabControls(lab: LabState) -> impl IntoView {
-    let has_changes = move || lab.with_route(|route| !route.overrides.is_empty());
-    let reset = move |_| lab.navigate(|route| route.overrides.clear());
+    let has_changes = move || lab.with_route(|route| route.overrides != original_overrides(route));
+    let reset = move |_| lab.navigate(|route| route.overrides = original_overrides(route));
     let is_custom = Memo::new(move |_| lab.with_route(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
     view! {
         <section class="lab-sidebar" aria-label=t!("lab-experiment")>

@@ -1,6 +1,7 @@
 //! Chooses the experiment: a tab for each of the main questions, and a list of the others.
 
 use super::state::LabState;
+use conclave_state::lab::cluster_timeouts;
 use conclave_text::messages::lab_page::{ExperimentGroup, experiment_groups, main_experiments};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -14,7 +15,12 @@ pub fn ExperimentPicker(lab: LabState) -> impl IntoView {
             route.show_table = false;
         });
     };
-    let is_open = move |id: &str| lab.with_route(|route| route.experiment == id);
+    let is_open = move |id: &str| {
+        lab.with_route(|route| match route.experiment.as_str() {
+            cluster_timeouts::ID => id == cluster_timeouts::TEMPLATE_ID,
+            open => id == open,
+        })
+    };
     let tab = move |(id, name): (&'static str, &'static str)| {
         view! { <button aria-pressed=move || is_open(id).to_string() on:click=move |_| open(id.into())>{name}</button> }
     };
