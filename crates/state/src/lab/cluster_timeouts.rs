@@ -5,6 +5,7 @@ use crate::timeout_tuning::Timeout;
 use conclave_engine::lab::Case;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::Scenario;
+use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::document::{duration_to_string, field_path, scenario_from_json, scenario_to_json};
 use conclave_formats::syntax::parser::{Json, Member, Value};
 use conclave_formats::syntax::to_json_line;
@@ -34,7 +35,8 @@ pub fn original_overrides(route: &LabRoute) -> Vec<(String, String)> {
 
 /// Removes the template's own cluster, before the URL's overrides describe another.
 pub fn clear_cluster(template: &mut Json) {
-    set(template, "base", vec![Member::new("algorithm", "raft")]);
+    let script = field_path::find(template, "base.script").cloned().unwrap_or_default();
+    set(template, "base", vec![Member::new("algorithm", Algorithm::first().id()), Member::new("script", script)]);
 }
 
 /// Fits the rest of the template to the cluster in its `base`. An invalid cluster is left for the parser to report.

@@ -5,6 +5,7 @@ use conclave_engine::lab::{Experiment, run_case, trade_off};
 use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::Scenario;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::{Fault, MINUTE, NetworkConfig, SECOND, SettingScope, Target, Value};
 use conclave_formats::document::{experiment_from_json, field_path};
 use conclave_formats::syntax::parser;
@@ -100,6 +101,22 @@ fn the_lab_link_measures_the_same_cluster() {
         });
         assert_eq!(Some(points[0].failover), costs.failover, "{route}");
         assert!((points[0].spurious_per_hour / 60.0 - costs.false_alarms_per_minute.unwrap()).abs() < 1e-6, "{route}");
+    }
+}
+
+#[test]
+fn the_lab_link_keeps_the_cluster_of_every_builtin_scenario() {
+    for builtin in BuiltinScenario::all() {
+        let scenario = builtin.scenario();
+        if scenario.is_single_decree() {
+            continue;
+        }
+        let sim = scenario.open().unwrap();
+        let (cluster, timeout) = (healthy_cluster(&scenario, sim.as_ref()), Timeout::of(sim.as_ref()).unwrap());
+        assert!(CostBatch::new(&cluster, &timeout).is_some(), "{}", scenario.title);
+        let linked = linked_experiment(&timeout.apply(&cluster)).cases.remove(0).scenario;
+        let setup = |it: &Scenario| (it.algorithm, it.nodes, it.labels.clone(), it.network, it.disabled_rule_mask());
+        assert_eq!(setup(&linked), setup(&scenario), "{}", scenario.title);
     }
 }
 
