@@ -61,7 +61,7 @@ fn handwritten_urls_select_a_run() {
 
 #[test]
 fn an_unknown_tab_is_reported_and_the_others_open() {
-    let route = AppRoute::parse("#/play/raft?tab=log,report,Fencing");
+    let route = AppRoute::parse("#/play/raft?tab=log,report,fencing");
     assert_eq!((route.view.tabs, route.errors.len()), (vec![SharedTab::Log, SharedTab::Fencing], 1));
     assert_eq!(AppRoute::parse("#/play/raft").view.tabs, []);
 }
