@@ -60,6 +60,14 @@ failover-origin-action =
         [restart] dem Neustart
        *[other] der Aktion bei { $time } ms
     }
+failover-origin-last =
+    { $id ->
+        [crash] dem letzten Absturz
+        [pause] dem letzten Anhalten
+        [isolate] der letzten Isolierung
+        [cut] der letzten Trennung
+       *[other] der letzten dieser Aktionen
+    }
 # $after is one of the three phrases above.
 failover-outcome = { $node } übernahm { $after }
 failover-outcome-first = { $node } wurde { $after } der erste Leader
@@ -142,8 +150,8 @@ failover-problem-skipped = Die Wahl von { $leader } war ohne { $node } zu Ende g
 failover-later = { $time } später
 failover-gave-up =
     { $service ->
-        [database] Er begann { $after }, sich selbst herabzustufen.
-       *[other] Er trat { $after } von selbst zurück.
+        [database] { $problem }, und er begann { $after }, sich selbst herabzustufen.
+       *[other] { $problem }, und er trat { $after } von selbst zurück.
     }
 # $why is one of the silences below.
 failover-because = { $clause }, denn { $why }.

@@ -60,6 +60,14 @@ failover-origin-action =
         [restart] the restart
        *[other] the action at { $time } ms
     }
+failover-origin-last =
+    the last { $id ->
+        [crash] crash
+        [pause] pause
+        [isolate] isolation
+        [cut] cut
+       *[other] of those actions
+    }
 # $after is one of the three phrases above.
 failover-outcome = { $node } took over { $after }
 failover-outcome-first = { $node } became the first leader { $after }
@@ -142,8 +150,8 @@ failover-problem-skipped = { $leader }'s election had ended without { $node }
 failover-later = { $time } later
 failover-gave-up =
     { $service ->
-        [database] It began to demote itself { $after }.
-       *[other] It stepped down on its own { $after }.
+        [database] { $problem }, and it began to demote itself { $after }.
+       *[other] { $problem }, and it stepped down on its own { $after }.
     }
 # $why is one of the silences below.
 failover-because = { $clause }, because { $why }.

@@ -10,17 +10,23 @@ use conclave_engine::sim::Fault;
 impl Teller<'_> {
     pub(super) fn cause(&self) -> Row {
         let title = self.name_faults(&self.failover.cause.faults).unwrap_or_else(|| self.title_without_faults());
-        let sentences = vec![sentence_case(&self.describe_problem()), self.describe_step_down().unwrap_or_default()];
-        Row::new(RowKind::Cause, Some(self.failover.since), title, sentences)
+        let problem = sentence_case(&self.describe_problem());
+        Row::new(
+            RowKind::Cause,
+            Some(self.failover.since),
+            title,
+            vec![self.with_step_down(&problem).unwrap_or(problem)],
+        )
     }
 
-    fn describe_step_down(&self) -> Option<String> {
+    /// Continues the sentence about the `problem`, if that made the leader give up.
+    fn with_step_down(&self, problem: &str) -> Option<String> {
         let cost = self.sim.accounts().cost(self.failover);
         let step_down = cost.step_down.filter(|_| cost.gave_up && !self.has_noticed_itself())?;
         let mark = Mark { at: step_down.at, event: step_down.step };
         let after =
             if self.origin().is_some() { self.after(mark) } else { t!("failover-later", time = self.time_until(mark)) };
-        Some(t!("failover-gave-up", service = self.service, after))
+        Some(t!("failover-gave-up", service = self.service, problem = problem.trim_end_matches('.'), after))
     }
 
     fn title_without_faults(&self) -> String {

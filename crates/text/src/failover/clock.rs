@@ -28,6 +28,9 @@ impl Teller<'_> {
         if let Some(fault) = faults.iter().find(|it| it.mark == since) {
             let id = fault.action.fault.id();
             let is_ambiguous = faults.iter().any(|it| it.mark.at != since.at && it.action.fault.id() == id);
+            if is_ambiguous && faults.last().is_some_and(|last| last.mark.at == since.at) {
+                return Some(t!("failover-origin-last", id));
+            }
             let id = if is_ambiguous { "other" } else { id };
             return Some(t!("failover-origin-action", id, time = format_instant(since.at)));
         }

@@ -1,8 +1,9 @@
 //! Reads the story of a run as Play shows it.
 
-use crate::failover::helpers::{full_text, words};
+use crate::failover::helpers::words;
 use conclave_engine::playback::player::Player;
 use conclave_text::answers::{answer, earlier_accounts};
+use conclave_text::failover::Row;
 
 pub const CLUSTERS: [&str; 13] = [
     "raft",
@@ -23,7 +24,8 @@ pub const CLUSTERS: [&str; 13] = [
 /// The title and the rows.
 pub fn story(player: &Player) -> String {
     let headline = answer(&words(player), player.sim());
-    format!("{}\n{}", headline.story_title(), headline.account.as_ref().map(full_text).unwrap_or_default())
+    let rows: Vec<String> = headline.account.iter().flat_map(|account| &account.rows).map(Row::in_full).collect();
+    format!("{}\n{}", headline.story_title(), rows.join("\n"))
 }
 
 /// The folded lines. One that tells of damage begins with "!".
@@ -55,8 +57,9 @@ pub fn assert_short(player: &Player) {
         assert!(!row.title.is_empty() && !row.text.contains(". "), "{}", context());
         assert!(!text.contains("answer-") && !text.contains("  ") && !text.contains('{'), "{}", context());
     }
-    // The first row quotes the action's own durations.
-    for row in account.rows.iter().skip(1).filter(|row| !row.is_alarming && !row.in_full().contains("You ")) {
+    // An action can have a duration of its own, and may be told apart from others by its time.
+    let names_action = |row: &Row| ["You ", "the action at"].iter().any(|part| row.in_full().contains(part));
+    for row in account.rows.iter().skip(1).filter(|row| !row.is_alarming && !names_action(row)) {
         let text = row.in_full();
         let times = text.split([' ', '.', ',', ':']).filter(|word| ["ms", "s", "min"].contains(word)).count();
         assert!(times <= 1, "{}", context());

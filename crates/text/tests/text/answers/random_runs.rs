@@ -5,7 +5,7 @@ use crate::failover::helpers::{play, words};
 use conclave_engine::accounts::Entry;
 use conclave_engine::accounts::actions::{Basis, Effect};
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::rng::Pcg;
+use conclave_engine::sim::Pcg;
 use conclave_engine::sim::{
     EventKind, Fault, ProcessId, RequestOutcome, ResumeOrder, Role, ShortText, Simulation, Target,
 };

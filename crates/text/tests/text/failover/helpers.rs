@@ -43,8 +43,9 @@ pub fn latest(player: &Player) -> Account {
     tell(&words(player), player.sim(), player.sim().accounts().latest_failover().unwrap())
 }
 
+/// The rows as Details has them.
 pub fn full_text(account: &Account) -> String {
-    account.rows.iter().map(Row::in_full).collect::<Vec<_>>().join("\n")
+    account.rows.iter().map(Row::with_details).collect::<Vec<_>>().join("\n")
 }
 
 /// Checks that the rows of the latest failover have these parts, in order.

@@ -17,7 +17,12 @@ fn a_replaced_broker_is_not_called_the_leader() {
     player.advance(5 * SECOND);
     assert_tells(
         &player,
-        &["isolated leader N1", "N1's 1,500 ms session expired", "N2 was appointed", "N1 stepped down"],
+        &[
+            "isolated leader N1",
+            "N1's session expired. The session lasts 1,500 ms",
+            "N2 was appointed",
+            "N1 stepped down",
+        ],
     );
 }
 
@@ -53,14 +58,17 @@ fn no_successor_is_promised_while_the_service_is_down() {
 #[test]
 fn a_restarted_holder_waits_for_its_own_lease() {
     let player = play("lease, nodes: 1, settings: {preset: kubernetes}", "at: 20s, crash: 1; at: 21s, restart: 1", 60);
-    assert_tells(&player, &["counted down 15 s", "new identity", "its own old lease to expire"]);
+    assert_tells(&player, &["The lease lasts 15 s", "new identity", "its own old lease to expire"]);
 }
 
 #[test]
 fn the_sessions_from_before_a_restart_hold_up_the_queue() {
     let script = "at: 5s, crash: 1; at: 5s, crash: 2; at: 8s, restart: 1; at: 8s, restart: 2";
     let player = play("zookeeper, nodes: 2, settings: {preset: curator}", script, 60);
-    assert_tells(&player, &["old znode stayed first", "40 s session", "session from before its restart", "for 37.1 s"]);
+    assert_tells(
+        &player,
+        &["old znode stayed first", "The session lasts 40 s", "session from before its restart", "for 37.1 s"],
+    );
 }
 
 #[test]
