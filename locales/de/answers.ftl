@@ -4,6 +4,16 @@ answer-quoted = „{ $value }“
 answer-many-values = { $count } Schreibvorgänge
 answer-violation = Eine Safety-Eigenschaft wurde verletzt
 answer-decree = Stand der Entscheidung
+answer-tried =
+    { $by_user ->
+        [true] Du hast
+       *[false] Das Szenario hat
+    } „{ $id }“ versucht
+answer-tried-on =
+    { $by_user ->
+        [true] Du hast
+       *[false] Das Szenario hat
+    } „{ $id }“ bei { $node } versucht
 answer-refused = Nichts hat sich geändert
 answer-refused-row = Das hatte keine Wirkung
 answer-refused-result = Das wurde abgelehnt.
@@ -82,7 +92,7 @@ answer-cut-from-leader = { $leader } konnte mit { $nodes } keine Nachrichten meh
 answer-cut-from-store =
     { $has_app ->
         [true] Die App konnte { $leader } nicht mehr erreichen.
-       *[false] { $leader } konnte den Speicher nicht mehr erreichen.
+       *[false] { $leader } konnte den Store nicht mehr erreichen.
     }
 answer-not-the-leader =
     { $count ->
@@ -189,16 +199,8 @@ answer-next-in-line =
 
 ## Eine Rückkehr
 
-answer-rejoined =
-    { $nodes } { $count ->
-        [one] ist
-       *[other] sind
-    } wieder dabei
-answer-rejoined-and-discarded =
-    { $nodes } { $count ->
-        [one] kam zurück und verwarf
-       *[other] kamen zurück und verwarfen
-    } { $values }
+answer-rejoined = Wieder dabei: { $nodes }
+answer-rejoined-and-discarded = Rückkehr von { $nodes }: { $values } verworfen
 answer-not-back-yet =
     { $nodes } { $count ->
         [one] ist
@@ -206,13 +208,10 @@ answer-not-back-yet =
     } noch nicht wieder dabei
 answer-stepped-down = { $node } trat { $after } zurück
 answer-found-leader =
-    { $nodes } { $count ->
-        [one] fand
-       *[other] fanden
-    } { $service ->
-        [queue] ZooKeeper
-       *[other] den Leader
-    } { $after }
+    { $service ->
+        [queue] Für { $nodes } war ZooKeeper { $after } erreichbar
+       *[other] Bei { $nodes } war der Leader { $after } bekannt
+    }
 answer-learned =
     { $service ->
         [queue] { $leader } stand in der Warteschlange weiter vorn.
@@ -223,11 +222,7 @@ answer-learned =
            *[other] Die Knoten erfuhren
         }, dass { $leader }{ $in_term } führte.
     }
-answer-discarded =
-    { $nodes } { $count ->
-        [one] verwarf
-       *[other] verwarfen
-    } { $values }
+answer-discarded = Auf { $nodes } verworfen: { $values }
 answer-discarded-entries =
     { $node } verwarf { $count ->
         [one] einen Log-Eintrag
@@ -244,11 +239,7 @@ answer-conflicted =
         [one] kam er
        *[other] kamen sie
     } nicht vor.
-answer-fetched =
-    { $nodes } { $count ->
-        [one] holte
-       *[other] holten
-    } { $values } nach
+answer-fetched = Von { $nodes } nachgeholt: { $values }
 answer-up-to-date =
     { $nodes } { $past ->
         [true] { $count ->
@@ -281,12 +272,9 @@ answer-has-data =
 answer-awaits-leader = Warten auf einen Leader
 answer-nobody-to-follow = Für { $nodes } gibt es noch keinen Leader.
 answer-awaits-nodes =
-    Warten, bis { $nodes } { $has_found ->
-        [true] aufgeholt
-       *[false] den Leader gefunden
-    } { $count ->
-        [one] hat
-       *[other] haben
+    { $has_found ->
+        [true] Warten auf das Aufholen von { $nodes }
+       *[false] Warten auf die Rückkehr von { $nodes }
     }
 answer-awaits-tcp = Die Verbindungen stehen wieder, aber TCP hat noch nicht erneut gesendet.
 answer-still-cut-off = Für { $nodes } ist { $peer } weiterhin nicht erreichbar.
@@ -359,11 +347,7 @@ answer-crashed-first = { $node } stürzte vor der Antwort ab.
 answer-lost = Ein bestätigter Schreibvorgang ging verloren
 answer-leader-lacks = Dem neuen Leader, { $leader }, fehlte er.
 answer-no-copy-left = Kein Knoten hat mehr eine Kopie.
-answer-dropped-copies =
-    { $nodes } { $count ->
-        [one] verwarf
-       *[other] verwarfen
-    } den Wert
+answer-dropped-copies = Der Wert wurde auf { $nodes } verworfen
 answer-no-promise = Der Client hatte nie eine Bestätigung, also ging nichts Bestätigtes verloren.
 answer-committed-anyway = Der Wert wurde trotzdem committet
 answer-batch = Schreibvorgänge: { $parts }

@@ -15,6 +15,7 @@ failover-service-object =
         [lock] den Lease-Dienst
        *[other] den Dienst
     }
+failover-store-object = den Store
 failover-label-cause = Was ausfiel
 failover-label-detection = Wer es bemerkte
 failover-label-setbacks = Was scheiterte

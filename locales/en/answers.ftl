@@ -5,6 +5,17 @@ answer-quoted = “{ $value }”
 answer-many-values = { $count } writes
 answer-violation = A safety property was violated
 answer-decree = Where the decision stands
+# $id is the action's name in a scenario file.
+answer-tried =
+    { $by_user ->
+        [true] You
+       *[false] The scenario
+    } tried “{ $id }”
+answer-tried-on =
+    { $by_user ->
+        [true] You
+       *[false] The scenario
+    } tried “{ $id }” on { $node }
 answer-refused = Nothing changed
 answer-refused-row = It had no effect
 answer-refused-result = It was refused.

@@ -15,6 +15,7 @@ failover-service-object =
         [lock] the lease service
        *[other] the service
     }
+failover-store-object = the store
 failover-label-cause = What broke
 failover-label-detection = Who noticed
 failover-label-setbacks = What failed

@@ -23,6 +23,7 @@ fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
         "Who won:",
         "What it cost:",
         "Where the time went:",
+        "What was done:",
         "At the end:",
         "5 corrupting",
         "ms  The scenario partitioned",
@@ -39,9 +40,11 @@ fn run_text_shows_the_outcome_then_the_timeline_and_then_message_counts() {
 fn run_text_stays_short_and_says_what_it_left_out() {
     for name in sweep::sample(listed("scenarios"), 15) {
         let text = output(&["run", &name, "--text"]);
-        let is_failover = |section: &&str| section.contains("\nWhat broke:");
-        let (failovers, rest): (Vec<&str>, Vec<&str>) = text.split("\n\n").partition(is_failover);
-        assert!(failovers.len() <= 7 && failovers.iter().all(|rows| rows.lines().count() <= 7), "{name}:\n{text}");
+        let (actions, others): (Vec<&str>, Vec<&str>) =
+            text.split("\n\n").partition(|it| it.contains("\nWhat was done:"));
+        let (failovers, rest): (Vec<&str>, Vec<&str>) = others.into_iter().partition(|it| it.contains("\nWhat broke:"));
+        assert!(failovers.len() <= 7 && actions.len() <= 10, "{name}:\n{text}");
+        assert!(failovers.iter().chain(&actions).all(|rows| rows.lines().count() <= 8), "{name}:\n{text}");
         assert!(rest.join("\n\n").lines().count() < 70 && text.contains("Protocol safety:"), "{name}:\n{text}");
     }
     let entries: Vec<String> = (1..=60).map(|second| format!("{{at: {second}s, request: x}}")).collect();

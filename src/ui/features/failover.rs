@@ -81,7 +81,7 @@ fn FailoverRow(
         let Row { kind, mark, title, text, is_alarming, .. } = row.get()?;
         let (class, symbol) = match kind {
             _ if is_alarming => ("alarming", "!".into()),
-            RowKind::Cost => ("unnumbered", "=".into()),
+            RowKind::Cost | RowKind::Impact => ("unnumbered", "=".into()),
             RowKind::Missing => ("unnumbered", "!".into()),
             _ if mark.is_none() => ("unnumbered", "…".into()),
             _ => ("", (index + 1).to_string()),

@@ -84,7 +84,8 @@ impl<'a> Accounts<'a> {
             if own == account.actions {
                 entries.push(((account.began, false), Entry::Action(Cow::Borrowed(account))));
             } else if !own.is_empty() {
-                let rest = ActionAccount { actions: own, ..account.clone() };
+                let mut rest = account.clone();
+                rest.actions = own;
                 entries.push(((account.began, false), Entry::Action(Cow::Owned(rest))));
             }
         }

@@ -141,8 +141,8 @@ fn the_headline_gives_the_failover_time_and_the_write_latency() {
         let sim = run(&with_script(script), 4_000);
         let ended_at = sim.facts().outage_periods().all()[1].until.expect("a failover");
         let failover = ended_at / MILLISECOND - 1_000;
-        let details =
-            headline(&Words::for_algorithm("raft"), sim.as_ref()).account.unwrap().rows.last().unwrap().in_full();
+        let rows = headline(&Words::for_algorithm("raft"), sim.as_ref()).account.unwrap().rows;
+        let details: String = rows.iter().map(|row| row.in_full()).collect();
         assert!(details.contains(&format!("No write could commit for {failover} ms.")), "{script}: {details}");
         assert!(details.contains("Write latency is now 140 ms."), "{script}: {details}");
     }

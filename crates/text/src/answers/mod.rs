@@ -125,11 +125,17 @@ impl<'a> Teller<'a> {
 
     fn tell_refusal(&self, reason: Option<Reason>) -> Told {
         let why = self.describe_reason(reason.unwrap_or(Reason("nobody_fits")));
+        let action = self.account.actions.all().first().map(|first| &first.action);
+        let id = action.map_or("", |it| it.fault.id());
+        let tried = match action.and_then(|it| it.target) {
+            Some(node) => t!("answer-tried-on", by_user = self.is_by_user(), id, node),
+            None => t!("answer-tried", by_user = self.is_by_user(), id),
+        };
         let refusal = Row::new(RowKind::Result, Some(self.account.began), t!("answer-refused-row").into(), vec![why]);
         Told {
             title: Some(t!("answer-refused").into()),
             result: t!("answer-refused-result").into(),
-            rows: vec![self.action_row(String::new()), refusal],
+            rows: vec![Row::new(RowKind::Action, Some(self.account.began), tried, Vec::new()), refusal],
         }
     }
 

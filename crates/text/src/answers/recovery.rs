@@ -56,7 +56,6 @@ impl Teller<'_> {
         let discarded = Changes::find(self.sim, self.account, recovery, |copy| copy.discarded);
         let fetched = Changes::find(self.sim, self.account, recovery, |copy| Some(copy.stored));
         let nodes = format_node_set(recovery.nodes);
-        let count = recovery.nodes.len();
         let rows = [
             Some(self.action_row(String::new())),
             self.learned_row(recovery),
@@ -66,10 +65,10 @@ impl Teller<'_> {
         ];
         let title = match recovery.rejoined {
             _ if !discarded.trails.is_empty() && discarded.nodes == recovery.nodes && recovery.rejoined.is_some() => {
-                Some(t!("answer-rejoined-and-discarded", nodes, count, values = discarded.values()))
+                Some(t!("answer-rejoined-and-discarded", nodes, values = discarded.values()))
             }
             Some(_) if recovery.caught_up.is_some() || recovery.behind.is_empty() => {
-                Some(t!("answer-rejoined", nodes, count))
+                Some(t!("answer-rejoined", nodes,))
             }
             _ if self.account.situation.leader.is_none() => None,
             _ if recovery.is_open() => Some(t!(
@@ -100,8 +99,7 @@ impl Teller<'_> {
         let others = Some(recovery.nodes - leader.into()).filter(|nodes| !nodes.is_empty())?;
         let service = self.service;
         let count = others.len();
-        let title =
-            t!("answer-found-leader", nodes = format_node_set(others), count, service, after = self.after(mark));
+        let title = t!("answer-found-leader", nodes = format_node_set(others), service, after = self.after(mark));
         let text =
             t!("answer-learned", count, service, leader, in_term = self.words.in_term(self.account.situation.term));
         Some(Row::new(RowKind::Learned, Some(mark), title, vec![text]))
@@ -123,12 +121,7 @@ impl Teller<'_> {
         } else {
             t!("answer-conflicted", count, leader)
         };
-        let title = t!(
-            "answer-discarded",
-            nodes = format_node_set(discarded.nodes),
-            count = discarded.nodes.len(),
-            values = discarded.values()
-        );
+        let title = t!("answer-discarded", nodes = format_node_set(discarded.nodes), values = discarded.values());
         Some(Row { is_alarming, ..Row::new(RowKind::Data, Some(mark), title, vec![text]) })
     }
 
@@ -138,12 +131,7 @@ impl Teller<'_> {
         let title = if fetched.trails.is_empty() {
             t!("answer-up-to-date", past = self.past, nodes = format_node_set(recovery.nodes), count)
         } else {
-            t!(
-                "answer-fetched",
-                nodes = format_node_set(fetched.nodes),
-                count = fetched.nodes.len(),
-                values = fetched.values()
-            )
+            t!("answer-fetched", nodes = format_node_set(fetched.nodes), values = fetched.values())
         };
         let text = t!("answer-has-data", past = self.past, service = self.service, count, leader);
         // A discarded value is the news.
@@ -155,9 +143,8 @@ impl Teller<'_> {
         let sim = self.sim;
         let pending = Some(recovery.searching | recovery.behind).filter(|_| recovery.is_open())?;
         let nodes = format_node_set(pending);
-        let count = pending.len();
         let Some(leader) = self.account.situation.leader else {
-            return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes, count)));
+            return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes,)));
         };
         let is_diverged =
             |node| sim.replication().is_some_and(|it| it.databases.iter().any(|db| db.node == node && db.is_diverged));
@@ -166,7 +153,7 @@ impl Teller<'_> {
             t!("answer-awaits-tcp").into()
         } else if !cut_off.is_empty() {
             let peer = if sim.has_service() { service_name(sim) } else { leader.to_string() };
-            t!("answer-still-cut-off", nodes = format_node_set(cut_off), count = cut_off.len(), peer)
+            t!("answer-still-cut-off", nodes = format_node_set(cut_off), peer)
         } else if let Some(node) = pending.nodes().find(|&node| sim.node(node).is_leader()) {
             t!("answer-unaware", node, leader)
         } else if let Some(node) = pending.nodes().find(|&node| is_diverged(node)) {
@@ -174,7 +161,7 @@ impl Teller<'_> {
         } else {
             String::new()
         };
-        let title = t!("answer-awaits-nodes", nodes, count, has_found = recovery.searching.is_empty());
+        let title = t!("answer-awaits-nodes", nodes, has_found = recovery.searching.is_empty());
         Some(waiting_row(title, text))
     }
 }

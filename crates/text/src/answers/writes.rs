@@ -118,7 +118,7 @@ impl Teller<'_> {
             t!("answer-stored-by-all", count = spell_count(count).to_lowercase())
         } else {
             let is_short = matches!(fate, Fate::Blocked | Fate::Discarded | Fate::Lost);
-            t!("answer-stored", nodes = format_node_set(stored), count, is_short)
+            t!("answer-stored", nodes = format_node_set(stored), is_short)
         };
         let (needs, total) = trail.quorum;
         let text = match trail.rule {
@@ -188,7 +188,7 @@ impl Teller<'_> {
             }
             Fate::Discarded => {
                 let nodes = trail.discarders();
-                let title = t!("answer-dropped-copies", nodes = format_node_set(nodes), count = nodes.len());
+                let title = t!("answer-dropped-copies", nodes = format_node_set(nodes),);
                 Some(Row::new(RowKind::Data, Some(trail.last_change()), title, vec![t!("answer-no-promise").into()]))
             }
             Fate::Unknown if !trail.holders().is_empty() => {

@@ -1,4 +1,4 @@
-//! The row that says what a failover cost. The gravest fact is its title.
+//! The rows that say what a failover cost. The gravest fact is its title.
 
 use super::{Row, RowKind, Teller};
 use crate::formatting::{format_bytes, format_duration, format_node_set, printed_span};
@@ -23,14 +23,29 @@ pub(super) fn describe_write_cost(cost: &WriteCost) -> Option<String> {
     Some(t!("failover-cost-writes", time = format_duration(time.filter(|&time| time > 0)?), is_total))
 }
 
-/// The first of the `facts` is the title. A row has at most one time, so a second of the `timed` facts goes to Details.
-pub(super) fn cost_row(mark: Mark, mut facts: Vec<String>, timed: &[String]) -> Row {
-    let title = facts.remove(0);
-    let shown = facts.iter().position(|fact| !timed.contains(&title) || !timed.contains(fact));
-    let text = shown.map(|position| facts.remove(position));
-    Row {
-        more: facts,
-        ..Row::new(RowKind::Cost, Some(mark), title.trim_end_matches('.').to_owned(), Vec::from_iter(text))
+/// What an account cost, gravest first.
+#[derive(Default)]
+pub(super) struct CostFacts {
+    pub all: Vec<String>,
+    /// Those that give a time. A row has at most one.
+    pub timed: Vec<String>,
+    /// Those about the app or the regions, which get a row of their own if the first has no room for them.
+    pub impacts: Vec<String>,
+}
+
+impl CostFacts {
+    /// The first fact is the title. Details has those that fit no row.
+    pub fn into_rows(mut self, mark: Mark, is_alarming: bool, is_routine: bool) -> Vec<Row> {
+        let as_title = |fact: &str| fact.trim_end_matches('.').to_owned();
+        let title = self.all.remove(0);
+        let is_timed = |fact: &String| self.timed.contains(fact) || self.impacts.contains(fact);
+        let shown = self.all.iter().position(|fact| !is_timed(&title) || !is_timed(fact));
+        let text = shown.map(|position| self.all.remove(position));
+        let impact = self.all.iter().position(|fact| self.impacts.contains(fact)).map(|at| self.all.remove(at));
+        let cost = Row::new(RowKind::Cost, Some(mark), as_title(&title), Vec::from_iter(text));
+        let impact = impact.map(|fact| Row::new(RowKind::Impact, Some(mark), as_title(&fact), Vec::new()));
+        let cost = Row { is_alarming, is_routine, more: self.all, ..cost };
+        [cost].into_iter().chain(impact.map(|row| Row { is_routine: true, ..row })).collect()
     }
 }
 
@@ -44,7 +59,7 @@ fn with_missed_runs(outage: Option<String>, count: u64) -> Option<String> {
 }
 
 impl Teller<'_> {
-    pub(super) fn cost(&self) -> Option<Row> {
+    pub(super) fn cost(&self) -> Option<Vec<Row>> {
         let cost = self.sim.accounts().cost(self.failover);
         let mut facts = self.describe_losses(&cost);
         let accounts = self.sim.accounts();
@@ -80,7 +95,8 @@ impl Teller<'_> {
             let time = format_duration(printed_span(stall.began.at, end));
             t!("failover-cost-stall", time, leader = stall.leader, margin)
         }));
-        facts.extend(system.delays);
+        let mut impacts = system.delays;
+        facts.extend(impacts.clone());
         if facts.is_empty() {
             facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
         }
@@ -110,7 +126,7 @@ impl Teller<'_> {
         facts.extend(old_leader);
         facts.extend(self.describe_skew(&self.failover.countdown.deadline_skewed_by));
         if self.sim.facts().last_fault_at() <= mark.at {
-            timed.extend(describe_write_latency(self.sim));
+            impacts.extend(describe_write_latency(self.sim));
             facts.extend(describe_write_latency(self.sim));
         }
         if let Some(promotion) = cost.promotion.filter(|promotion| !promotion.loses_writes() && cost.lost_writes == 0) {
@@ -123,7 +139,7 @@ impl Teller<'_> {
         if stall.is_some_and(|it| it.end.is_none()) {
             timed.retain(|fact| fact != t!("failover-cost-stalled"));
         }
-        Some(Row { is_alarming, is_routine, ..cost_row(mark, facts, &timed) })
+        Some(CostFacts { all: facts, timed, impacts }.into_rows(mark, is_alarming, is_routine))
     }
 
     /// The step since which the cost is known: the failover has ended, and writes have resumed or run into a stall.

@@ -54,6 +54,7 @@ impl FaultNamer<'_> {
                     {
                         t!("failover-the-leader", node = process, service = service_kind(self.sim))
                     }
+                    ProcessId::Store => t!("failover-store-object").into(),
                     _ if self.sim.topology().servers == 1 && !process.is_node() => {
                         t!("failover-service-object", service = service_kind(self.sim))
                     }

@@ -36,6 +36,8 @@ pub enum RowKind {
     Outlook,
     End,
     Cost,
+    /// What it cost the app or the regions, if the cost's own row has no room for that.
+    Impact,
     /// The action that an account of its own begins with.
     Action,
     /// Why the leader stayed, or why nothing changed.
@@ -63,7 +65,7 @@ impl RowKind {
             RowKind::Lack => t!("stall-label-lack"),
             RowKind::Outlook => t!("stall-label-outlook"),
             RowKind::End => t!("stall-label-end"),
-            RowKind::Cost => t!("failover-label-cost"),
+            RowKind::Cost | RowKind::Impact => t!("failover-label-cost"),
             RowKind::Action => t!("account-label-action"),
             RowKind::Result => t!("account-label-result"),
             RowKind::Margin => t!("account-label-margin"),
@@ -171,15 +173,10 @@ impl Account {
 /// Tells one of the failovers of `sim`, with the scenario's names.
 pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account {
     let teller = Teller { words, sim, failover, service: service_kind(sim) };
-    let rows = [
-        Some(teller.cause()),
-        teller.detection(),
-        teller.setbacks(),
-        teller.win().or_else(|| teller.progress()),
-        teller.cost(),
-        teller.missing(),
-    ];
+    let rows =
+        [Some(teller.cause()), teller.detection(), teller.setbacks(), teller.win().or_else(|| teller.progress())];
     let mut rows: Vec<Row> = rows.into_iter().flatten().collect();
+    rows.extend(teller.cost().into_iter().flatten().chain(teller.missing()));
     if failover.is_detected_late() {
         rows.swap(1, 2);
     }

@@ -1,6 +1,6 @@
 //! Tells a stall, in which the leader stays but no write can commit, in rows like those of a failover.
 
-use super::cost::{cost_row, describe_write_cost};
+use super::cost::{CostFacts, describe_write_cost};
 use super::faults::FaultNamer;
 use super::{Account, Row, RowKind};
 use crate::formatting::{format_duration, format_node_set, printed_span};
@@ -20,11 +20,11 @@ pub fn tell_stall(words: &Words, sim: &dyn Simulation, stall: &WriteStall) -> Ac
         stall.first_lack.map(|lack| teller.lack(lack, stall.began, true)),
         Some(teller.lack(stall.lack, stall.latest_lack(), stall.end.is_some())),
         Some(stall.end.as_ref().map_or_else(|| teller.outlook(), |end| teller.end(end))),
-        teller.cost(),
     ];
+    let rows = rows.into_iter().flatten().chain(teller.cost().into_iter().flatten());
     let resumed = stall.end.as_ref().filter(|end| end.way != WayOut::Failover);
     let time = resumed.map(|end| format_duration(printed_span(stall.began.at, end.mark.at)));
-    Account::new(sim, time.map(|time| t!("stall-outcome", time)), rows.into_iter().flatten().collect())
+    Account::new(sim, time.map(|time| t!("stall-outcome", time)), rows.collect())
 }
 
 struct StallTeller<'a> {
@@ -94,14 +94,15 @@ impl StallTeller<'_> {
         })
     }
 
-    fn cost(&self) -> Option<Row> {
+    fn cost(&self) -> Option<Vec<Row>> {
         let mark = self.stall.end.as_ref()?.mark;
         let scope = self.sim.accounts().stall_scope(self.stall);
         let system = system::cost(self.sim, scope, None);
         let is_alarming = system.damage.is_some();
         let outage = describe_write_cost(&self.sim.accounts().write_cost(scope));
-        let timed: Vec<String> = outage.into_iter().chain(system.delays).collect();
-        let facts: Vec<String> = system.damage.into_iter().chain(timed.clone()).collect();
-        (!facts.is_empty()).then(|| Row { is_alarming, is_routine: !is_alarming, ..cost_row(mark, facts, &timed) })
+        let timed = Vec::from_iter(outage);
+        let all: Vec<String> = system.damage.into_iter().chain(timed.clone()).chain(system.delays.clone()).collect();
+        let facts = Some(CostFacts { all, timed, impacts: system.delays }).filter(|facts| !facts.all.is_empty())?;
+        Some(facts.into_rows(mark, is_alarming, !is_alarming))
     }
 }

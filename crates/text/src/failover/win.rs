@@ -18,7 +18,15 @@ impl Teller<'_> {
         };
         let slowdowns = self.name_later_faults(&self.untold(&win.slowed_by));
         let wait = slowdowns.map(|faults| t!("failover-result-of", faults, clause = t!("failover-slow-takeover")));
-        let sentences = vec![self.describe_choice(win), wait.unwrap_or_default(), self.describe_others(win)];
+        // A better replica that was passed over qualifies any comparison, so it comes first.
+        let passed_over =
+            self.sim.accounts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over());
+        let sentences = match passed_over {
+            Some((node, reason)) => {
+                vec![t!("failover-passed-over", node, reason), self.describe_choice(win), wait.unwrap_or_default()]
+            }
+            None => vec![self.describe_choice(win), wait.unwrap_or_default(), self.describe_others(win)],
+        };
         Some(Row::new(RowKind::Win, Some(win.mark), title, sentences))
     }
 
@@ -94,11 +102,6 @@ impl Teller<'_> {
 
     /// Why the nodes that might have won instead didn't. Empty if there are none.
     fn describe_others(&self, win: &Win) -> String {
-        if let Some((node, reason)) =
-            self.sim.accounts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over())
-        {
-            return t!("failover-passed-over", node, reason);
-        }
         let absent = |absence| -> NodeSet { win.absent.iter().filter(|it| it.1 == absence).map(|it| it.0).collect() };
         if let Some(faults) = self.name_later_faults(&self.untold(&win.faults)) {
             let skipped = absent(Absence::Skipped);

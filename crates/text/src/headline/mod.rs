@@ -140,7 +140,7 @@ fn store_headline(words: &Words, sim: &dyn Simulation) -> Option<Headline> {
 /// The part of an account that goes with the title.
 fn summarize(sim: &dyn Simulation, account: &Account) -> Option<(String, Option<Counter>)> {
     let failover = sim.accounts().latest_failover()?;
-    let last = account.rows.last()?;
+    let last = account.rows.iter().rfind(|row| row.kind != RowKind::Impact)?;
     let text_of = |kind| account.row(kind).map(|row| (row.text.clone(), row.counter));
     match last.kind {
         RowKind::Outlook => {

@@ -27,6 +27,8 @@ pub struct ActionAccount {
     pub situation: Situation,
     /// The first write that corrupted the store or was fenced, before the next fault or repair.
     pub harm: Option<LedgerEntry>,
+    /// Whether the latest failover had done harm already, so that further harm isn't this action's doing.
+    follows_harm: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -84,7 +84,12 @@ impl ActionLog {
             _ if let Some(recovery) = Recovery::begin(sim, &actions, &situation) => Effect::Recovery(recovery),
             _ => Effect::Survived(Watch::begin(sim, &actions, &situation)),
         };
-        self.accounts.push(Arc::new(ActionAccount { actions, began, effect, situation, harm: None }));
+        let has_harm = |failover| {
+            let cost = sim.accounts().cost(failover);
+            cost.corruption.is_some() || cost.rejection.is_some()
+        };
+        let follows_harm = sim.has_workload() && sim.accounts().latest_failover().is_some_and(has_harm);
+        self.accounts.push(Arc::new(ActionAccount { actions, began, effect, situation, harm: None, follows_harm }));
     }
 
     fn follow_request(&mut self, sim: &dyn Simulation, fault: &Fault, first: RequestId) -> Effect {
@@ -104,6 +109,7 @@ fn update(account: &mut Arc<ActionAccount>, sim: &dyn Simulation, step: &Step, i
     if is_latest
         && account.is_fault_or_repair()
         && account.harm.is_none()
+        && !account.follows_harm
         && let Some(&write) = sim.kernel().harmful_write()
     {
         Arc::make_mut(account).harm = Some(write);

@@ -12,30 +12,43 @@ use std::ops::Range;
 /// Of many failovers and stalls, the report keeps this many from the start, and again from the end.
 const OUTAGES_PER_END: usize = 3;
 /// The same for the accounts of other actions.
-const ACTIONS_PER_END: usize = 10;
+const ACTIONS_PER_END: usize = 5;
 
-/// One section for each, in order. An uneventful first election gets one only if nothing else follows.
+/// One section for each, in order. An uneventful first election gets one only if no failover or stall follows.
 pub(super) fn describe_accounts(words: &Words, sim: &dyn Simulation) -> Vec<String> {
     let mut entries = sim.accounts().entries();
-    if entries.is_empty() {
-        entries.extend(sim.accounts().latest_failover().map(Entry::Failover));
-    }
     let latest = entries.last().map(Entry::began);
+    if entries.iter().all(|entry| matches!(entry, Entry::Action(_))) {
+        entries.extend(sim.accounts().failovers().first().map(|first| Entry::Failover(first)));
+    }
     entries.sort_by_key(Entry::began);
     let action_count = entries.iter().filter(|entry| matches!(entry, Entry::Action(_))).count();
     let mut actions = Quota::new(action_count, ACTIONS_PER_END, "Actions", "The option --events lists them all.");
     let has_stalls = entries.iter().any(|entry| matches!(entry, Entry::Stall(_)));
     let kinds = if has_stalls { "Failovers and stalls" } else { "Failovers" };
-    let mut outages =
-        Quota::new(entries.len() - action_count, OUTAGES_PER_END, kinds, "The JSON summary lists them all.");
+    let mut outages = Quota::new(
+        entries.iter().filter(|entry| is_outage(entry)).count(),
+        OUTAGES_PER_END,
+        kinds,
+        "The JSON summary lists them all.",
+    );
     let mut numbers = Numbers::default();
     let mut sections = Vec::new();
     for entry in &entries {
         let heading = numbers.heading(entry);
-        let quota = if matches!(entry, Entry::Action(_)) { &mut actions } else { &mut outages };
-        sections.extend(quota.take(|| format_account(words, sim, &heading, entry, Some(entry.began()) == latest)));
+        let section = || format_account(words, sim, &heading, entry, Some(entry.began()) == latest);
+        sections.extend(match entry {
+            Entry::Action(_) => actions.take(section),
+            _ if is_outage(entry) => outages.take(section),
+            _ => Some(section()),
+        });
     }
     sections
+}
+
+/// Whether it is a stall, or a failover other than the first election.
+fn is_outage(entry: &Entry) -> bool {
+    matches!(entry, Entry::Stall(_)) || matches!(entry, Entry::Failover(failover) if failover.previous.is_some())
 }
 
 /// Leaves out the middle of a long series of sections.

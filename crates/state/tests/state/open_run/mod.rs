@@ -1,6 +1,7 @@
 //! Tests of the open run, and the runs that they start from.
 
 mod actions;
+mod answers;
 mod candidates;
 mod fast_forward;
 mod gestures;

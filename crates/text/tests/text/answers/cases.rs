@@ -110,7 +110,10 @@ fn an_action_during_a_failover_belongs_to_it_only_if_it_affects_it() {
 
 #[test]
 fn a_refused_action_says_why() {
-    assert_story(&play("raft", "at: 2s, restart: 3", 3), &["Nothing changed", "restarted N3", "already running"]);
+    assert_story(
+        &play("raft", "at: 2s, restart: 3", 3),
+        &["Nothing changed", "tried “restart” on N3", "already running"],
+    );
     assert_story(&play("raft", "at: 2s, step_down: 3", 3), &["Nothing changed", "not the leader"]);
 }
 

@@ -76,7 +76,7 @@ pub fn assert_well_formed(player: &Player) {
             player.recording().actions
         )
     };
-    assert!(account.rows.len() <= 5, "{}", context());
+    assert!(account.rows.len() <= 6, "{}", context());
     for row in &account.rows {
         assert!(!row.text.contains(". ") && !row.title.contains(". "), "{}", context());
         assert!(row.title.split(' ').count() <= 20 && row.text.split(' ').count() <= 45, "{}", context());

@@ -146,10 +146,7 @@ fn the_last_renewal_and_the_timeout_add_up_to_the_wait() {
             assert!(countdown.restarted_by.is_none(), "{cluster} at {at}");
         }
     }
-    assert_tells(
-        &play(PATRONI, "at: 15s, crash: leader", 50),
-        &["before the fault", "The leader key expired. The leader key lasts 30 s"],
-    );
+    assert_tells(&play(PATRONI, "at: 15s, crash: leader", 50), &["The leader key lasts 30 s", "before the fault"]);
 }
 
 #[test]
