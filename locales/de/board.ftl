@@ -22,6 +22,7 @@ board-key-committed = Ein Eintrag ist gestrichelt, bis der Knoten ihn als commit
 board-key-committed-short = Gestrichelt: Commit unbekannt.
 board-key-chosen = Ein Slot ist gestrichelt, bis der Knoten ihn als gewählt kennt.
 board-key-chosen-short = Gestrichelt: Wahl unbekannt.
+board-key-no-op = Ein Strich steht für einen No-op-Eintrag.
 board-key-configuration = Rund: Mitglieder geändert.
 
 ## The note after a node's log. $term is a phrase such as "term 8".

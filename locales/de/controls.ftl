@@ -15,6 +15,7 @@ controls-try-region = Übersteht der Cluster das?
 controls-try-partition = Kann es zwei Leader geben?
 controls-try-split-vote = Welcher Knoten gewinnt, wenn alle Follower gleichzeitig einen Timeout haben?
 controls-try-heal = Wer ist dann Leader?
+controls-try-heal-writes = Welcher Wert bleibt?
 controls-try-heal-links = Ein Teil des Netzwerks ist ausgefallen.
 controls-try-store = Welchen Schaden können zwei Leader anrichten? Finde es in einem neuen Lauf heraus, in dem der Leader Konzertplätze verkauft.
 controls-try-pause = Was wird aus seinem nächsten Schreibzugriff?
@@ -40,7 +41,7 @@ hint-gesture-region = { $click } auf eine Region, um sie ausfallen zu lassen.
 hint-gesture-drag = Zieh { $node } von den anderen weg.
 hint-gesture-drag-back = Zieh die Knoten wieder zusammen.
 hint-gesture-heal = { $click } auf die gestrichelte Linie, um die Partition zu beheben.
-hint-gesture-heal-link = { $click } auf eine getrennte Verbindung, um sie zu reparieren.
+hint-gesture-heal-link = { $click } auf eine getrennte Verbindung und dann auf „Heilen“.
 hint-gesture-message = { $click } auf eine Nachricht, um sie zu lesen oder zu verwerfen.
 hint-add-store = Leader Plätze verkaufen lassen
 hint-add-app = App hinzufügen
@@ -50,6 +51,8 @@ hint-crash = Leader abstürzen lassen
 hint-crash-region = Region des Leaders ausfallen lassen
 hint-partition = Leader abtrennen
 hint-split-vote = Split Vote auslösen
+hint-write-both = Auf beiden Seiten schreiben
+hint-write-other = Auf der anderen Seite schreiben
 hint-heal = Netzwerk reparieren
 hint-restart = Einen Knoten zurückholen
 hint-restart-region = Eine Region zurückholen
@@ -81,7 +84,7 @@ playback-seek-input = Zielzeitpunkt in Millisekunden
 playback-fast-forward = Leerlauf im Zeitraffer ({ $factor }×)
 playback-slowed = Zeitlupe
 playback-speed-auto = Auto
-playback-speed-auto-tooltip = „Auto“ bremst während einer Wahl ab und hält bei wichtigen Momenten an. Alle anderen Werte sind ein festes Tempo im Verhältnis zur Echtzeit.
+playback-speed-auto-tooltip = „Auto“ bremst bei Wahlen und eigenen Schreibzugriffen ab und hält bei wichtigen Momenten an. Alle anderen Werte sind ein festes Tempo im Verhältnis zur Echtzeit.
 
 ## Settings
 

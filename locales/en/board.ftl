@@ -22,6 +22,7 @@ board-key-committed = An entry is dashed until the node knows that it's committe
 board-key-committed-short = Dashed: not known to be committed.
 board-key-chosen = A slot is dashed until the node knows that it's chosen.
 board-key-chosen-short = Dashed: not known to be chosen.
+board-key-no-op = A hyphen marks a no-op entry.
 board-key-configuration = Round: membership change.
 
 ## The note after a node's log. $term is a phrase such as "term 8".

@@ -15,6 +15,7 @@ controls-try-region = Does the cluster survive?
 controls-try-partition = Can there be two leaders?
 controls-try-split-vote = Which node wins if all followers time out at once?
 controls-try-heal = Which node leads then?
+controls-try-heal-writes = Which value survives?
 controls-try-heal-links = Part of the network is down.
 controls-try-store = What harm can two leaders do? Find out in a new run, in which the leader sells concert seats.
 controls-try-pause = What happens to its next write?
@@ -40,7 +41,7 @@ hint-gesture-region = { $click } a region to crash it.
 hint-gesture-drag = Drag { $node } away from the others.
 hint-gesture-drag-back = Drag the nodes back together.
 hint-gesture-heal = { $click } the dashed line to heal the partition.
-hint-gesture-heal-link = { $click } a cut link to heal it.
+hint-gesture-heal-link = { $click } a cut link and choose Heal.
 hint-gesture-message = { $click } a message to read it or drop it.
 hint-add-store = Let the leader sell seats
 hint-add-app = Add an app
@@ -50,6 +51,8 @@ hint-crash = Crash the leader
 hint-crash-region = Crash the leader's region
 hint-partition = Cut off the leader
 hint-split-vote = Force a split vote
+hint-write-both = Write on both sides
+hint-write-other = Write on the other side
 hint-heal = Heal the network
 hint-restart = Bring a node back
 hint-restart-region = Bring a region back
@@ -81,7 +84,7 @@ playback-seek-input = Time to jump to, in milliseconds
 playback-fast-forward = Fast-forwarding { $factor }× while idle
 playback-slowed = Slow motion
 playback-speed-auto = Auto
-playback-speed-auto-tooltip = Auto slows down during elections and stops at key moments. Any other setting is a fixed speed relative to real time.
+playback-speed-auto-tooltip = Auto slows down during elections and your writes, and stops at key moments. Any other setting is a fixed speed relative to real time.
 
 ## Settings
 

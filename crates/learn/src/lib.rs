@@ -20,6 +20,7 @@ pub mod lecture;
 pub mod lesson;
 pub mod log_question;
 pub mod mock_attempt;
+pub mod partition_writes;
 pub mod practice;
 pub mod prediction;
 pub mod pseudocode;

@@ -1,13 +1,14 @@
-//! Lets a program leave out the code that draws the board, and the code that draws the cards: the store, the
+//! Lets a program leave out the code that draws the board, the written values and the cards: the store, the
 //! coordination service, Zab's ranking, the titles and links of regions, and custom link delays.
 
+use super::legend::LegendEntry;
 use super::mark::{Mark, labels_in};
 use super::{
-    Arrangement, Context, Picture, StageOptions, StageState, backdrop, board, hub_card, regions, sites, store_card,
-    timing_labels,
+    Arrangement, Context, Picture, StageLayout, StageOptions, StageState, backdrop, board, hub_card, regions, sites, store_card,
+    timing_labels, values,
 };
 use crate::model::motion::VisibleMessage;
-use conclave_engine::sim::Micros;
+use conclave_engine::sim::{Micros, Simulation, Term};
 
 /// Which boxes a picture can draw. The space of the cards is reserved either way.
 ///
@@ -18,6 +19,15 @@ use conclave_engine::sim::Micros;
 pub struct Boxes {
     cards: Option<Renderers>,
     board: Option<BoardRenderers>,
+    values: Option<&'static ValueRenderers>,
+}
+
+#[derive(Debug)]
+struct ValueRenderers {
+    capture: fn(&dyn Simulation, &mut StageState),
+    reserve: fn(Option<&StageLayout>, &StageState, &StageOptions, &mut Arrangement),
+    draw: fn(&mut Picture),
+    legend_entry: fn(&Picture, Option<Term>) -> Option<LegendEntry>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -37,7 +47,7 @@ struct Renderers {
 }
 
 impl Boxes {
-    pub const NONE: Boxes = Boxes { cards: None, board: None };
+    pub const NONE: Boxes = Boxes { cards: None, board: None, values: None };
     pub const CARDS: Boxes = Boxes {
         cards: Some(Renderers {
             draw,
@@ -45,21 +55,61 @@ impl Boxes {
             describe,
             label_timing: timing_labels::label_timing,
         }),
-        board: None,
+        ..Boxes::NONE
     };
     pub const BOARD: Boxes = Boxes {
-        cards: None,
         board: Some(BoardRenderers {
             reserve: board::reserve,
             draw: board::draw,
             describe: board::describe,
             message_tag: board::message_tag,
         }),
+        ..Boxes::NONE
     };
-    pub const ALL: Boxes = Boxes { cards: Boxes::CARDS.cards, board: Boxes::BOARD.board };
+    /// The client and the nodes' values. The picture's state must go through `capture_values`.
+    pub const VALUES: Boxes = Boxes {
+        values: Some(&ValueRenderers {
+            capture: values::capture,
+            reserve: values::reserve,
+            draw: values::draw,
+            legend_entry: values::legend_entry,
+        }),
+        ..Boxes::NONE
+    };
+    /// The cards and the board. A caller has to ask for `VALUES`.
+    pub const ALL: Boxes = Boxes { cards: Boxes::CARDS.cards, ..Boxes::BOARD };
 
     pub fn and(self, other: Boxes) -> Boxes {
-        Boxes { cards: self.cards.or(other.cards), board: self.board.or(other.board) }
+        Boxes { cards: self.cards.or(other.cards), board: self.board.or(other.board), values: self.values.or(other.values) }
+    }
+
+    /// Adds the latest writes of `sim` to its `state`.
+    pub fn capture_values(self, sim: &dyn Simulation, state: &mut StageState) {
+        if let Some(values) = self.values {
+            (values.capture)(sim, state);
+        }
+    }
+
+    pub(super) fn reserve_values(
+        self,
+        previous: Option<&StageLayout>,
+        state: &StageState,
+        options: &StageOptions,
+        arrangement: &mut Arrangement,
+    ) {
+        if let Some(values) = self.values {
+            (values.reserve)(previous, state, options, arrangement);
+        }
+    }
+
+    pub(super) fn draw_values(self, picture: &mut Picture) {
+        if let Some(values) = self.values {
+            (values.draw)(picture);
+        }
+    }
+
+    pub(super) fn value_legend_entry(self, picture: &Picture, color: Option<Term>) -> Option<LegendEntry> {
+        (self.values?.legend_entry)(picture, color)
     }
 
     pub(super) fn reserve_board(self, state: &StageState, options: &StageOptions, arrangement: &mut Arrangement) {
@@ -91,7 +141,8 @@ impl Boxes {
 
 impl PartialEq for Boxes {
     fn eq(&self, other: &Boxes) -> bool {
-        (self.cards.is_some(), self.board.is_some()) == (other.cards.is_some(), other.board.is_some())
+        let present = |boxes: &Boxes| (boxes.cards.is_some(), boxes.board.is_some(), boxes.values.is_some());
+        present(self) == present(other)
     }
 }
 

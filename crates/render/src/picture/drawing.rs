@@ -21,9 +21,11 @@ pub enum PartKey {
     Store,
     System,
     Board,
+    Client,
     Halo(ProcessId),
     Body(ProcessId),
     Timer(ProcessId),
+    /// The node's vote boxes and values.
     Votes(ProcessId),
     Text(ProcessId),
     Note(ProcessId),
@@ -47,6 +49,7 @@ impl PartKey {
             PartKey::Store => "st-part-store",
             PartKey::System => "st-part-system",
             PartKey::Board => "st-part-board",
+            PartKey::Client => "st-part-client",
             PartKey::Body(_) => "st-part-body",
             PartKey::Note(_) => "st-part-note",
             _ => "",
@@ -86,7 +89,7 @@ impl NodeView {
             part(PartKey::Halo, render_marks(&self.halo)),
             part(PartKey::Body, render_marks(&self.body)),
             part(PartKey::Timer, timer.unwrap_or_default()),
-            part(PartKey::Votes, render_marks(&self.votes)),
+            part(PartKey::Votes, render_marks(&self.votes) + &render_marks(&self.values)),
             part(PartKey::Text, render_marks(&self.text)),
             part(PartKey::Note, render_marks(&self.note)),
         ]
@@ -115,6 +118,9 @@ impl Picture {
         }
         if self.layout.is_fixed() {
             parts.push(part(PartKey::System, render_marks(&self.system)));
+        }
+        if !self.client.is_empty() {
+            parts.push(part(PartKey::Client, render_marks(&self.client)));
         }
         parts.extend(self.nodes.iter().flat_map(|node| node.parts(now)));
         parts

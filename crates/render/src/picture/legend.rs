@@ -1,4 +1,6 @@
-//! The legend, which depends only on the algorithm and the layers. Its symbols take the color of the leader's term.
+//! The legend, which depends on the algorithm and the layers. Its symbols take the color of the leader's term.
+//!
+//! It holds still during a run, except that a caller can ask it to explain dashed lines and values while there are any.
 
 use super::Picture;
 use super::glyphs::{Glyph, tag_name};
@@ -24,6 +26,8 @@ pub struct LegendEntry {
     pub icon: Vec<Mark>,
     /// Whether an image that is short of room leaves this entry out first.
     is_secondary: bool,
+    /// Whether the entry comes and goes during a run. Such entries are first in the list.
+    pub is_temporary: bool,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -65,27 +69,42 @@ impl Picture {
                     | LegendSymbol::Answer
                     | LegendSymbol::Minor
             );
-            Some(LegendEntry { name: stage_label("legend", label_id), icon, is_secondary })
+            Some(LegendEntry { name: stage_label("legend", label_id), icon, is_secondary, is_temporary: false })
         };
         let has_writes = self.layout.store.is_some() && state.store.is_some() && has_messages(StageLayer::Store);
         let write = has_writes.then(|| LegendEntry {
             name: stage_label("legend", "store_write"),
             icon: colored(Glyph::StoreWrite),
             is_secondary: false,
+            is_temporary: false,
         });
         let is_database = state.facts.iter().any(|facts| facts.database.is_some());
         let replication = (is_database && !self.layout.is_fixed()).then(|| LegendEntry {
             name: stage_label("legend", "replication"),
             icon: vec![flow_arrow(Route::straight(Point::new(-12.0, 0.0), Point::new(13.0, 0.0)), color)],
             is_secondary: false,
+            is_temporary: false,
         });
-        Legend {
-            entries: replication
-                .into_iter()
-                .chain(state.legend.iter().copied().filter_map(entry))
-                .chain(write)
-                .collect(),
+        let leading = [self.dashed_line_entry(), options.boxes.value_legend_entry(self, color), replication];
+        let mut entries: Vec<LegendEntry> = leading.into_iter().flatten().collect();
+        entries.extend(state.legend.iter().copied().filter_map(entry));
+        entries.extend(write);
+        Legend { entries }
+    }
+
+    /// Explains a cut link, or else the line between the sides of a partition.
+    fn dashed_line_entry(&self) -> Option<LegendEntry> {
+        if !self.options.explains_dashed_lines {
+            return None;
         }
+        let (label_id, path, class) = if self.links.iter().any(|link| link.model.cut_a_to_b || link.model.cut_b_to_a) {
+            ("cut_link", "M-12 0h24", "st-link st-severed")
+        } else if !self.layout.walls.is_empty() {
+            ("partition", "M-11 0h22", "st-wall")
+        } else {
+            return None;
+        };
+        Some(LegendEntry::temporary(&stage_label("legend", label_id), vec![Mark::Path(path.to_owned(), class)]))
     }
 }
 
@@ -97,6 +116,10 @@ pub(super) fn timer_icon() -> Vec<Mark> {
 }
 
 impl LegendEntry {
+    pub(super) fn temporary(name: &str, icon: Vec<Mark>) -> LegendEntry {
+        LegendEntry { name: name.to_owned(), icon, is_secondary: false, is_temporary: true }
+    }
+
     fn icon_width(&self) -> f64 {
         match &self.icon[..] {
             [Mark::Colored(_, marks)] if let Some(Mark::Box(rect, ..)) = marks.first() => {

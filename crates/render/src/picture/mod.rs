@@ -42,6 +42,7 @@ mod text;
 mod timing;
 mod timing_labels;
 mod touch;
+mod values;
 mod vote_boxes;
 mod zab_ranking;
 
@@ -92,6 +93,8 @@ pub struct Picture {
     pub board: Vec<Mark>,
     /// The labels of custom link delays, and their footnote.
     pub timing: Vec<Mark>,
+    /// The client that sends writes, and its arrows.
+    pub client: Vec<Mark>,
     state: StageState,
     options: StageOptions,
     /// The nodes whose messages matter most: the selected node, or else the leaders and the leading candidate.
@@ -112,6 +115,7 @@ impl Picture {
         let options = options.clone();
         let mut arrangement = arrange(&state, &options);
         options.boxes.reserve_board(&state, &options, &mut arrangement);
+        options.boxes.reserve_values(previous, &state, &options, &mut arrangement);
         let system = state.system.is_some().then(system::renderers);
         let fixed = system.and_then(|system| (system.lay_out)(&state, &options, &arrangement));
         let layout = fixed.unwrap_or_else(|| match previous {
@@ -136,6 +140,7 @@ impl Picture {
             ranking,
             board: options.boxes.draw_board(context),
             timing: Vec::new(),
+            client: Vec::new(),
             layout,
             state,
             options,
@@ -145,6 +150,7 @@ impl Picture {
             (system.draw)(&mut picture);
         }
         picture.options.boxes.label_timing(&mut picture);
+        picture.options.boxes.draw_values(&mut picture);
         picture
     }
 
@@ -241,6 +247,7 @@ fn arrange(state: &StageState, options: &StageOptions) -> Arrangement {
         has_store: state.has_store_place(options.layers),
         has_ranking: state.ranking.is_some() && options.shows(StageLayer::Votes) && has_ranking_room,
         board: None,
+        values: None,
         is_ring: state.is_ring,
         has_votes: !has_hub && options.explains(StageLayer::Votes),
     }

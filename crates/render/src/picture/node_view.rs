@@ -33,6 +33,8 @@ pub struct NodeView {
     /// A candidate's vote boxes.
     pub votes: Vec<Mark>,
     pub note: Vec<Mark>,
+    /// The last values that the node has stored.
+    pub values: Vec<Mark>,
 }
 
 /// How a node looks.
@@ -96,6 +98,7 @@ impl NodeView {
             text,
             votes,
             note,
+            values: Vec::new(),
         })
     }
 }

@@ -205,7 +205,7 @@ fn joint_notes(tally: &Tally) -> Vec<Note> {
 }
 
 /// The line that goes with a candidate's vote boxes.
-fn vote_note(tally: &Tally) -> Note {
+pub(super) fn vote_note(tally: &Tally) -> Note {
     if tally.joint_voters.is_some() {
         return vec![joint_notes(tally).iter().map(|line| line[1].as_str()).collect::<Vec<_>>().join(", ")];
     }

@@ -49,6 +49,8 @@ pub struct StageOptions {
     /// Whether the run is one of two on the Compare page. The sides of a partition then go from small to large, so that
     /// both runs look alike.
     pub is_compared: bool,
+    /// Whether the legend explains dashed lines while there are any. Otherwise it never changes during a run.
+    pub explains_dashed_lines: bool,
     pub selected: Option<ProcessId>,
     pub selected_link: Option<(ProcessId, ProcessId)>,
 }

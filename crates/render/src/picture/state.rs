@@ -8,6 +8,7 @@ use super::sites::Site;
 use super::store_state::StoreState;
 use super::system::{self, SystemState};
 use super::timing::CustomTiming;
+use super::values::Values;
 use super::zab_ranking;
 use crate::model::motion::is_between_steps;
 use crate::model::scene::Scene;
@@ -81,6 +82,8 @@ pub struct StageState {
     pub(super) service_quorum: Option<ServiceQuorum>,
     pub(super) store: Option<StoreState>,
     pub(super) system: Option<Arc<SystemState>>,
+    /// The latest writes, from `Boxes::capture_values`.
+    pub(super) values: Option<Arc<Values>>,
     /// The contenders in a Zab election, best first. `None` for a protocol that has no ranking.
     pub(super) ranking: Option<Vec<ServerRank>>,
     pub(super) members: Members,
@@ -130,6 +133,7 @@ impl StageState {
         let is_ranked = inspections.iter().any(|inspection| inspection.rank.is_some());
         let mut state = StageState {
             system: None,
+            values: None,
             rivals: RivalColors::default(),
             facts: sim.topology().processes().zip(inspections).zip(&scene.nodes).map(facts).collect(),
             names: Names::from_sim(sim),

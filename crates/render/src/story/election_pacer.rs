@@ -3,6 +3,7 @@
 //! Pacing only decides how much simulated time passes per unit of real time. It never changes a run's history.
 
 use super::holds::{Hold, Outcomes, is_first_stale_write_in_flight};
+use super::write_pacer::WritePacer;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::to_sim_time;
 use conclave_engine::scenarios::Scenario;
@@ -43,6 +44,8 @@ pub struct ElectionPacer {
     is_slowed: bool,
     /// Simulated times, in order, that count as key moments.
     pauses: Vec<Micros>,
+    /// `None` if writes play at the normal speed.
+    writes: Option<WritePacer>,
 }
 
 impl ElectionPacer {
@@ -60,6 +63,7 @@ impl ElectionPacer {
             played_until: 0,
             is_slowed: false,
             pauses: Vec::new(),
+            writes: None,
         }
     }
 
@@ -67,6 +71,12 @@ impl ElectionPacer {
     #[must_use]
     pub fn slowing_first_election(self) -> ElectionPacer {
         ElectionPacer { allowance: [MAX_SLOW_TIME_WITHOUT_QUORUM, MAX_SLOW_TIME], ..self }
+    }
+
+    /// Slows the user's writes like elections.
+    #[must_use]
+    pub fn slowing_writes(self) -> ElectionPacer {
+        ElectionPacer { writes: Some(WritePacer::default()), ..self }
     }
 
     /// Makes `advance_to_hold` also stop at these simulated times, which must be in order.
@@ -103,6 +113,9 @@ impl ElectionPacer {
         holds: bool,
     ) -> (Changes, Option<Hold>) {
         self.renew_allowance(player.sim(), speed);
+        if let Some(writes) = &mut self.writes {
+            writes.renew(player.sim(), player.now() < self.played_until);
+        }
         // A rate is (simulated time, real time).
         let normal_rate = (u64::from(speed.0), u64::from(speed.1));
         let (fastest, slowest) = player.sim().network().config.latency;
@@ -113,7 +126,9 @@ impl ElectionPacer {
         let (mut changes, mut remaining, mut hold) = (Changes::default(), real_time, None);
         while remaining > 0 && hold.is_none() {
             let election = can_slow.then(|| self.election_to_slow(player.sim(), holds)).flatten();
-            let (simulated, real) = if election.is_some() { (latency, ROUND_DURATION) } else { normal_rate };
+            let writes = self.writes.as_mut().filter(|writes| can_slow && election.is_none() && writes.wants_slow_motion(player.sim()));
+            self.is_slowed = election.is_some() || writes.is_some();
+            let (simulated, real) = if self.is_slowed { (latency, ROUND_DURATION) } else { normal_rate };
             let wanted = (remaining * simulated / real).max(1);
             let slice = wanted.min(max_slice);
             let spent = if slice == wanted { remaining } else { (slice * real / simulated).clamp(1, remaining) };
@@ -121,7 +136,9 @@ impl ElectionPacer {
                 let allowance = &mut self.allowance[election as usize];
                 *allowance = allowance.saturating_sub(spent);
             }
-            self.is_slowed = election.is_some();
+            if let Some(writes) = writes {
+                writes.spend(spent);
+            }
             if holds {
                 let before = Outcomes::of(player.sim());
                 let now = player.now();

@@ -16,6 +16,7 @@ mod slides;
 mod speed;
 mod tempo;
 mod time_map;
+mod write_pacer;
 
 pub use election_pacer::{ElectionPacer, MAX_SLOW_TIME, MAX_SLOW_TIME_WITHOUT_QUORUM, ROUND_DURATION};
 pub use figure_story::{FigureStory, RecordError, with_button_pressed};
@@ -26,6 +27,7 @@ pub use scan::event_limit;
 pub use schedule::{Pace, PlannedFrame};
 pub use slides::{Slides, after_steps};
 pub use speed::{SPEEDS, default_speed, menu_speeds};
+pub use write_pacer::MAX_SLOW_TIME_FOR_WRITES;
 
 use crate::span::TimeSpan;
 use conclave_engine::playback::{CaptionTrack, Recording, last_action_time};

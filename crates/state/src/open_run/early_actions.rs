@@ -6,6 +6,7 @@ use super::OpenRun;
 use conclave_engine::playback::{Recording, SeekTarget, UserAction};
 use conclave_engine::sim::faults::descriptions::find_template;
 use conclave_engine::sim::{Fault, ProcessId, ShortText, Target};
+use conclave_learn::partition_writes::write_value;
 
 impl OpenRun {
     /// `None` if there are no actions, or if the run has been replaced, because the format has no scenario.
@@ -32,10 +33,14 @@ impl OpenRun {
         let numbers: Vec<u64> = text.split(' ').filter_map(|number| number.parse().ok()).collect();
         let Some((&now, actions)) = numbers.split_first() else { return };
         let mut actions: Vec<UserAction> = actions.chunks_exact(4).filter_map(decode_action).collect();
-        // Client data isn't saved, so regenerate it from the number of earlier requests.
-        for (index, action) in actions.iter_mut().filter(|action| action.fault.is_client_request()).enumerate() {
+        // Client data isn't saved, so regenerate it from the number of earlier writes.
+        let mut writes = 0;
+        for action in &mut actions {
             match &mut action.fault {
-                Fault::Write(text, _) => *text = ShortText::new(&format!("x{}", index + 1)).unwrap_or_default(),
+                Fault::Write(text, _) => {
+*text = write_value(writes);
+writes += 1;
+}
                 Fault::Read(text, _) => *text = ShortText::new("x").unwrap_or_default(),
                 _ => {}
             }

@@ -70,14 +70,17 @@ impl OpenRun {
         self.is_own_run = false;
     }
 
-    /// A pacer that slows this run's elections. With `holds`, it also stops at the key moments of the user's own run,
-    /// and after each panel of a paper figure.
+    /// A pacer that slows this run's elections. With `holds`, it also slows the user's writes, and stops at the key
+    /// moments of the user's own run and after each panel of a paper figure.
     pub fn election_pacer(&self, includes_first: bool, holds: bool) -> Pacer {
         let panel_ends = self.setup.panel_ends();
         let has_panels = !panel_ends.is_empty();
         let mut pacer = ElectionPacer::new(&self.setup.scenario).pausing_at(panel_ends);
         if includes_first {
             pacer = pacer.slowing_first_election();
+        }
+        if holds {
+            pacer = pacer.slowing_writes();
         }
         let mut reading = Reading::default();
         Box::new(move |player, frame| {

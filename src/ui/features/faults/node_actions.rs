@@ -5,6 +5,7 @@ use crate::ui::session::Session;
 use crate::ui::session::suggestion::next_suggestion;
 use conclave_engine::sim::faults::descriptions::{self, ACTIONS, ButtonCondition};
 use conclave_engine::sim::{DiskConfig, Fault, Node, ProcessId, ShortText, Simulation, Status, Target};
+use conclave_learn::partition_writes::next_write_value;
 use conclave_learn::suggestion::{Suggestion, adapt_for_store};
 use conclave_state::selection::Selection;
 use conclave_text::{Words, fill_template, t, with_names};
@@ -189,12 +190,6 @@ fn paused_stale_leader(sim: &dyn Simulation) -> Option<ProcessId> {
 /// Whether the links between `process` and all other nodes are cut in both directions.
 pub fn is_isolated(sim: &dyn Simulation, process: ProcessId) -> bool {
     sim.network().separates(process, sim.topology().nodes())
-}
-
-/// A distinct value for each write: `x1`, `x2` and so on.
-fn next_write_value(sim: &dyn Simulation) -> ShortText {
-    let number = sim.clients().count() + 1;
-    ShortText::new(&format!("x{number}")).unwrap_or_default()
 }
 
 /// The button action that carries out a suggested next step, and the node it targets. `None` if no button does.

@@ -29,6 +29,17 @@ pub fn StageMenus() -> impl IntoView {
 
 fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
     let session = menu.session;
+    // The line between two sides has no other action.
+    if let MenuSubject::Line(line @ LineTarget { kind: LineKind::Wall, cuts: 2, .. }) = &menu.subject
+        && menu.trigger == Trigger::Click
+    {
+        let gesture = line.heal();
+        on_next_frame(move || {
+            session.apply_gesture(&gesture);
+            overlays.stage_menu.set(None);
+        });
+        return None;
+    }
     let tip = match &menu.subject {
         MenuSubject::Line(line) if line.cuts == 0 => Some(t!("gesture-swipe-tip")),
         MenuSubject::Message(..) if session.with_twin().count() > 1 => Some(t!("gesture-one-run")),

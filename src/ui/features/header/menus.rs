@@ -134,7 +134,7 @@ fn switch_to(language: &Language, played: Option<Session>) {
 }
 
 /// Compare's first question.
-pub const COMPARE_URL: &str = "#/compare/raft+bully/followers-cut";
+const COMPARE_URL: &str = "#/compare/raft+bully/followers-cut";
 pub const LAB_URL: &str = "#/lab/safety";
 /// The cheat sheet's table of trade-offs.
 pub const TRADE_OFFS_URL: &str = "#/learn/sheet?find=trade-off-table";

@@ -4,18 +4,21 @@ use super::focus::{focus_next_step, is_following_tour};
 use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::features::cluster_setup::picker_menus::add_tiebreaker;
-use crate::ui::features::faults::node_actions::action_for;
+use crate::ui::features::faults::node_actions::{ButtonAction, action_for};
 use crate::ui::features::faults::split_vote::force_split_vote;
 use crate::ui::features::fencing::loader::{LazyReplayButton, add_store};
-use crate::ui::features::header::menus::COMPARE_URL;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::setup_changes::add_app;
 use conclave_engine::sim::{Fault, Target};
+use conclave_learn::partition_writes::{PartitionWrites, partition_writes};
 use conclave_learn::suggestion::{Suggestion, crashed_service_region};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
+
+/// Two algorithms whose stores both check fencing tokens.
+const FENCED_COMPARISON_URL: &str = "#/compare/raft+bully/leader-cut-fenced";
 
 /// `is_held` is true while playback has stopped at a key moment, and `is_finished` once the hints have shown fencing.
 #[component]
@@ -43,6 +46,26 @@ pub fn NextStep(
             if !prefers_reduced_motion() {
                 session.set_playing(true);
             }
+        }
+    };
+    let unwritten_sides = Memo::new(move |_| {
+        let is_healing = suggestion.get() == Some(Suggestion::Heal);
+        match is_healing.then(|| session.with_sim_tracked(partition_writes)).flatten() {
+            Some(PartitionWrites::Offered(nodes)) => nodes,
+            _ => Vec::new(),
+        }
+    });
+    let write_label = move || match unwritten_sides.with(Vec::len) {
+        0 => "",
+        1 => t!("hint-write-other"),
+        _ => t!("hint-write-both"),
+    };
+    let on_write = move |_| {
+        for node in unwritten_sides.get_untracked() {
+            ButtonAction::Write.perform(session, Some(node));
+        }
+        if !prefers_reduced_motion() {
+            session.set_playing(true);
         }
     };
     let step = Memo::new(move |_| (label.get(), offers_replay(), is_finished.get()));
@@ -73,7 +96,8 @@ pub fn NextStep(
             >
                 {label}
             </button>
-            <a class="btn primary" href=COMPARE_URL hidden=move || !is_finished.get()>{t!("hint-compare")}</a>
+            <button class="btn detour" hidden=move || write_label().is_empty() on:click=on_write>{write_label}</button>
+            <a class="btn primary" href=FENCED_COMPARISON_URL hidden=move || !is_finished.get()>{t!("hint-compare")}</a>
         </div>
     }
 }

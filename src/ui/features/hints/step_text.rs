@@ -6,6 +6,7 @@ use crate::ui::features::fencing::hints::store_hint;
 use crate::ui::features::fencing::loader::has_workload;
 use crate::ui::session::Session;
 use conclave_engine::sim::Target;
+use conclave_learn::partition_writes::{PartitionWrites, partition_writes};
 use conclave_learn::suggestion::{Suggestion, is_partitioned};
 use conclave_render::picture::connected_groups;
 use conclave_text::t;
@@ -71,6 +72,9 @@ fn question(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'s
         Suggestion::StartWorkload => t!("controls-try-store"),
         Suggestion::AddApp => t!("controls-try-app"),
         Suggestion::Heal if !session.with_sim(is_partitioned) => t!("controls-try-heal-links"),
+        Suggestion::Heal if session.with_sim(partition_writes) == Some(PartitionWrites::Competing) => {
+t!("controls-try-heal-writes")
+}
         Suggestion::Heal => session.words().find("hint.heal").unwrap_or(t!("controls-try-heal")),
         Suggestion::Duel => session.words().find("hint.duel").unwrap_or_default(),
         Suggestion::Restart => t!("controls-try-restart"),

@@ -49,7 +49,7 @@ pub(super) fn log_layer(ctx: StageContext) -> Memo<bool> {
             false => setup.scenario.involves_logs(),
         });
         let acceptor = ctx.session.with_sim_tracked(|sim| sim.inspect(ProcessId::Node(1)).acceptor);
-        is_wanted || acceptor.is_some_and(|acceptor| acceptor.is_single_decree)
+        is_wanted || signals.needs_board_for_values.get() || acceptor.is_some_and(|acceptor| acceptor.is_single_decree)
     });
     // Only Play remembers the choice from the last visit.
     if !ctx.is_play_page {

@@ -9,7 +9,8 @@ use leptos::prelude::*;
 pub fn StageLegend(signals: StageSignals) -> impl IntoView {
     let item = |entry: LegendEntry| {
         let (view_box, icon) = (entry.icon_view_box(), render_marks(&entry.icon));
-        view! { <li><svg aria-hidden="true" viewBox=view_box inner_html=icon></svg>{entry.name}</li> }
+        let class = if entry.is_temporary { "temporary" } else { "" };
+        view! { <li class=class><svg aria-hidden="true" viewBox=view_box inner_html=icon></svg>{entry.name}</li> }
     };
     let is_hidden = move || !signals.shows_legend.get() || signals.legend.with(|legend| legend.entries.is_empty());
     view! {

@@ -20,8 +20,10 @@ mod signals;
 mod static_stage;
 mod svg_motion;
 mod view;
+mod write_layer;
 
 pub use legend::StageLegend;
 
 pub use signals::StageSignals;
 pub use static_stage::StaticStage;
+pub use write_layer::WriteLayer;

@@ -6,6 +6,7 @@ use super::{StageLegend, StageSignals};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::toast::Toast;
+use conclave_text::t;
 use leptos::prelude::*;
 
 /// How the user may interact with the stage.
@@ -52,7 +53,7 @@ pub fn SessionStage(
         is_play_page: mode == StageMode::Play,
     };
     view! {
-        <div class="stage-room" id=id>
+        <div class="stage-room" id=id data-keys=t!("stage-keys")>
             <Stage ctx/>
             <StageLegend signals/>
             <Toast notice=session.notice() on_expire=move || session.dismiss_notice()/>

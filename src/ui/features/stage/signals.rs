@@ -29,6 +29,8 @@ pub struct StageSignals {
     /// Whether the picture has a store, a service or a ranking, whose drawing code loads on demand.
     pub(super) needs_boxes: RwSignal<bool>,
     pub(super) needs_board: RwSignal<bool>,
+    /// Whether the nodes have no room for their values, so that the board opens instead.
+    pub(super) needs_board_for_values: RwSignal<bool>,
     pub(super) board_description: RwSignal<String>,
     /// The drawing code that has loaded so far.
     pub boxes: RwSignal<Boxes>,
@@ -84,6 +86,7 @@ impl StageSignals {
             has_messages: RwSignal::new(false),
             needs_boxes: RwSignal::new(false),
             needs_board: RwSignal::new(false),
+            needs_board_for_values: RwSignal::new(false),
             board_description: RwSignal::new(String::new()),
             boxes: RwSignal::new(Boxes::NONE),
             bounds: RwSignal::new(area),
@@ -119,6 +122,7 @@ impl StageSignals {
                 }
             }
             let mut state = StageState::from_inspections(sim, &frame.inspections);
+            self.boxes.get_untracked().capture_values(sim, &mut state);
             if frame.is_stepping {
                 state.color_rivals(sim);
             }

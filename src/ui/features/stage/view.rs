@@ -68,7 +68,6 @@ pub(super) fn Stage(ctx: StageContext) -> impl IntoView {
             data-cursor=move || cursor(ctx)
             on:pointerover=move |_| has_had_pointer.set_if_changed(true)
             class="stage"
-            data-keys=t!("stage-keys")
             class:st-moving=move || is_moving.get()
             role="group"
             aria-label=move || t!("stage-label", count = signals.topology.get().0)
@@ -102,6 +101,7 @@ pub(super) fn Stage(ctx: StageContext) -> impl IntoView {
                     <PartGroup signals part=PartKey::Store/>
                     <PartGroup signals part=PartKey::System/>
                 </g>
+                <PartGroup signals part=PartKey::Client/>
                 <g>{nodes}</g>
                 <Board signals/>
             </svg>
@@ -181,6 +181,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
             system: signals.system.get(),
             is_compared: ctx.session.with_twin().count() > 1,
             prospects: prospects(ctx),
+            explains_dashed_lines: ctx.is_play_page,
             ..StageOptions::sized(area.w, area.h)
         };
         if preferences.is_some_and(|preferences| preferences.presentation.get()) {

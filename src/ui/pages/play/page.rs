@@ -30,7 +30,7 @@ use crate::ui::features::pseudocode::PseudocodeAccess;
 use crate::ui::features::run_dialogs::{LazyDialogs, LazySubtitle};
 use crate::ui::features::side_panel::run_panel::RunPanel;
 use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
-use crate::ui::features::stage::{StageLegend, StageSignals};
+use crate::ui::features::stage::{StageLegend, StageSignals, WriteLayer};
 use crate::ui::features::steps::load_step_panels;
 use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
@@ -211,7 +211,8 @@ chunk! { controls:
             .into_any(),
             Region::Actions => view! {
                 <Lazy when=shows_steps load=move || load_step_panels(session, stage) on_error=Callback::new(move |()| session.set_stepping(false))/>
-                <FaultBar session/>
+                <FaultBar session follows_writes=true/>
+                <WriteLayer session signals=stage/>
             }
             .into_any(),
             Region::SidePanel => view! {

@@ -47,6 +47,11 @@ fn lost_writes(context: Context<'_>) -> impl Iterator<Item = (usize, ShortText)>
     shown.map(|&(index, value)| (index as usize, ShortText::from_u64(value)))
 }
 
+/// Whether `entry` is drawn as a no-op. Only a stage that follows writes sets them apart.
+pub(super) fn is_no_op(context: Context, entry: LogEntry) -> bool {
+    context.state.values.as_ref().is_some_and(|values| values.is_no_op(entry))
+}
+
 /// Draws the entry of `node` at `index`. `None` for a gap in the log.
 pub(super) fn draw_entry(
     context: Context,
@@ -71,7 +76,9 @@ pub(super) fn draw_entry(
     let (mut marks, texts) = (vec![Mark::Box(cell, corner, fill)], detail.texts(entry));
     let (reach, center) = (text_width(&texts) / 2.0, cell.center());
     let [term, value] = texts;
-    if value.is_empty() {
+    if is_no_op(context, entry) {
+        marks.push(Mark::Text(Font::bold(font_size).label("-", center, Anchor::Middle, ink)));
+    } else if value.is_empty() {
         let font = Some(Font::bold(font_size)).filter(|font| font.width(&term) + 2.0 <= cell.w).unwrap_or(TERM_FONT);
         marks.push(Mark::Text(font.label(term, center, Anchor::Middle, ink)));
     } else {

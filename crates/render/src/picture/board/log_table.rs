@@ -1,7 +1,7 @@
 //! Draws the replicated logs: aligned entries with their terms, and a note for each node.
 
 use super::Node;
-use super::cells::{Detail, draw_entry, loss, loss_banner};
+use super::cells::{Detail, draw_entry, is_no_op, loss, loss_banner};
 use super::columns::fold;
 use super::node_status::{cites_voting_rule, shown_role, status};
 use super::placement::Sizes;
@@ -130,7 +130,8 @@ pub(super) fn draw(context: Context, kind: LogKind, nodes: &[Node], rect: Rect, 
     let title_width = if rect.w < 420.0 { 0.0 } else { small.width(title) };
     let name_width = table.name_width(context, name_font, (0.18 * rect.w).min(130.0)).max(title_width);
     let marked = outlook.as_ref().filter(|outlook| outlook.is_unsafe());
-    let grid = context.options.is_figure.then(|| Grid::with_values(&table, name_width, rect)).flatten();
+    let shows_values = context.options.is_figure || context.state.values.is_some();
+    let grid = shows_values.then(|| Grid::with_values(&table, name_width, rect)).flatten();
     let grid = grid.unwrap_or_else(|| Grid::new(&table, marked.map(|outlook| outlook.index), name_width, rect, sizes));
     let mut marks = header(title, &grid, small, rect.y + sizes.line / 2.0 - 1.0);
     for (position, row) in table.rows.iter().enumerate() {
@@ -146,7 +147,7 @@ pub(super) fn draw(context: Context, kind: LogKind, nodes: &[Node], rect: Rect, 
         marks.extend(loss_banner(&loss, Rect { y: footer.y - 2.0, h: sizes.line, ..footer }, sizes.font));
         footer = Rect { y: footer.y + sizes.line, h: footer.h - sizes.line, ..footer };
     }
-    marks.extend(paragraph(Some(key(kind, nodes, grid.detail)), &sentences, footer, sizes));
+    marks.extend(paragraph(Some(key(context, kind, nodes, grid.detail)), &sentences, footer, sizes));
     marks
 }
 
@@ -216,7 +217,7 @@ fn draw_row(
 }
 
 /// Explains the cells.
-fn key(kind: LogKind, nodes: &[Node], detail: Detail) -> Phrase {
+fn key(context: Context, kind: LogKind, nodes: &[Node], detail: Detail) -> Phrase {
     if nodes.iter().all(|node| node.log().is_empty()) {
         return Phrase::plain([t!("board-key-empty")]);
     }
@@ -232,13 +233,15 @@ fn key(kind: LogKind, nodes: &[Node], detail: Detail) -> Phrase {
         LogKind::Transactions | LogKind::Records => t!("board-key-epoch-colors"),
     };
     let short = if kind == LogKind::Slots { t!("board-key-chosen-short") } else { t!("board-key-committed-short") };
-    match nodes.iter().any(|node| node.log().iter().any(|entry| entry.changes_members)) {
-        true => {
-            let round = t!("board-key-configuration");
-            Phrase::plain([&format!("{dashed} {round}"), &format!("{short} {round}")])
-        }
-        false => Phrase::plain([&format!("{numbers} {dashed}"), &format!("{numbers} {short}")]),
-    }
+    let entries = || nodes.iter().flat_map(|node| node.log());
+    let special = if entries().any(|entry| entry.changes_members) {
+        t!("board-key-configuration")
+    } else if entries().any(|&entry| is_no_op(context, entry)) {
+        t!("board-key-no-op")
+    } else {
+        return Phrase::plain([&format!("{numbers} {dashed}"), &format!("{numbers} {short}")]);
+    };
+    Phrase::plain([&format!("{dashed} {special}"), &format!("{short} {special}")])
 }
 
 /// What follows from the logs, most important first.

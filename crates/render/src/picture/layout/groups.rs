@@ -85,7 +85,8 @@ impl StageLayout {
             // The board says what the labels would, so the nodes don't shrink as far for them.
             let smallest = if self.board.is_some() && room != LabelRoom::Nowhere { 28.0 } else { smallest };
             self.label_room = room;
-            if self.place_groups_down_to(smallest) {
+            self.has_room_for_nodes = self.place_groups_down_to(smallest);
+            if self.has_room_for_nodes {
                 break;
             }
         }
@@ -107,7 +108,7 @@ impl StageLayout {
                     false => self.place_ring(group, radius),
                 };
             }
-            if fits {
+            if fits && self.value_rows_fit() {
                 return true;
             }
         }
@@ -130,9 +131,10 @@ impl StageLayout {
         if self.label_room == LabelRoom::Nowhere { 0.0 } else { self.label_height() }
     }
 
-    /// The part of a group's area that is available for its nodes and their labels.
+    /// The part of a group's area that is available for its nodes and their labels. The values of the lowest nodes
+    /// extend below it, or push their labels that far.
     pub(in crate::picture) fn inner_area(&self, group: usize) -> Rect {
-        let area = self.areas[group];
+        let area = Rect { h: self.areas[group].h - self.value_row_height(), ..self.areas[group] };
         let padding = if self.room.w < 520.0 { 3.0 } else { 10.0 };
         match self.areas.len() {
             1 => area,
@@ -294,7 +296,7 @@ impl StageLayout {
             _ => 108.0,
         };
         if !self.arrangement.sites.is_empty() {
-            return self.place_sites(radius, outer, hub_height, self.label_room(), &servers);
+            return self.place_sites(radius, outer, hub_height, self.label_room() + self.value_row_height(), &servers);
         }
         let max_columns = ((area.w / (2.0 * outer + 3.0)) as usize).max(1);
         let rows = clients.len().div_ceil(max_columns).max(1);

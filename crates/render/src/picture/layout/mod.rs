@@ -1,7 +1,8 @@
 //! Reserves a place for everything on the stage.
 //!
 //! From top to bottom, the stage has a band for Zab's ranking, the nodes and the store. The board
-//! takes its place below or beside them before they are laid out. The nodes form one group, or
+//! takes its place below or beside them before they are laid out, and so does the client.
+//! The nodes form one group, or
 //! one column for each side of a partition or region. Within a group they stand on a ring, or in a row below their
 //! service. A layout depends only on its `Arrangement`, so nothing moves when roles, votes or labels change.
 
@@ -11,9 +12,11 @@ mod regions;
 mod routes;
 mod sites;
 mod slots;
+mod value_rows;
 
 pub(super) use sites::SITE_FOOTER_PX;
 pub use slots::Slot;
+pub(super) use value_rows::ValuesPlace;
 
 use super::route::Route;
 use crate::model::{Point, Rect};
@@ -52,6 +55,7 @@ pub struct Arrangement {
     pub(super) has_store: bool,
     pub(super) has_ranking: bool,
     pub(super) board: Option<BoardPlace>,
+    pub(super) values: Option<ValuesPlace>,
     pub(super) is_ring: bool,
     pub(super) is_figure: bool,
     /// Whether the labels need room for vote boxes.
@@ -90,7 +94,7 @@ pub struct StageLayout {
     pub arrangement: Arrangement,
     /// The SVG view box. It has the proportions of the available space, but is scaled if that is very small or large.
     pub bounds: Rect,
-    /// The part of `bounds` that the board leaves.
+    /// The part of `bounds` that the board and the client leave.
     room: Rect,
     /// The area of each group, in the order of the arrangement.
     pub areas: Vec<Rect>,
@@ -107,6 +111,8 @@ pub struct StageLayout {
     pub(super) fixed_routes: Option<Vec<((ProcessId, ProcessId), Route)>>,
     hub_group: Option<usize>,
     label_room: LabelRoom,
+    /// False if even the smallest nodes are too close to each other.
+    pub(super) has_room_for_nodes: bool,
 }
 
 /// Where room is kept for labels. Elsewhere, a label appears only if it happens to fit.
@@ -161,16 +167,16 @@ impl Arrangement {
         Rect::new(0.0, 0.0, width / scale, height / scale)
     }
 
-    /// The part of the view box that the board leaves.
+    /// The part of the view box that the board and the client leave.
     pub(super) fn room(&self) -> Rect {
-        self.board.map_or_else(|| self.view_box(), |place| place.room)
+        self.values.map(|place| place.room).or(self.board.map(|place| place.room)).unwrap_or_else(|| self.view_box())
     }
 }
 
 impl StageLayout {
     fn empty(arrangement: Arrangement) -> StageLayout {
         let room = arrangement.room();
-        let bounds = arrangement.board.map_or(room, |place| place.bounds);
+        let bounds = arrangement.board.map_or_else(|| arrangement.view_box(), |place| place.bounds);
         let board = arrangement.board.map(|place| place.board);
         StageLayout { arrangement, bounds, room, board, ..StageLayout::default() }
     }

@@ -52,7 +52,8 @@ impl StageLayout {
         let is_in_row = self.hub_group == Some(place.group);
         let is_single_row = self.arrangement.is_single_row();
         let is_above = is_single_row || !is_in_row && at.y < middle.y + 1.0;
-        let top = if is_above { at.y - place.outer_radius - height } else { at.y + place.outer_radius };
+        let below = self.value_row(place).map_or(at.y + place.outer_radius, Rect::bottom);
+        let top = if is_above { at.y - place.outer_radius - height } else { below };
         let band = Rect::new(at.x - 0.7 * FULL_WIDTH_PX, top, 1.4 * FULL_WIDTH_PX, height);
         let stacked = Slot { rect: self.clip(band, at.x, place, links), anchor: Anchor::Middle };
         if is_in_row || is_single_row {
@@ -90,7 +91,7 @@ impl StageLayout {
     fn clip(&self, band: Rect, x: f64, owner: &Place, links: &[Route]) -> Rect {
         let area = self.inner_area(owner.group);
         let hits_hub = self.hub_group == Some(owner.group) && self.hub.is_some_and(|hub| hub.intersects(band));
-        if band.y < area.y - 0.5 || band.bottom() > area.bottom() + 0.5 || hits_hub {
+        if band.y < area.y - 0.5 || band.bottom() > area.bottom() + self.value_row_height() + 0.5 || hits_hub {
             return Rect { w: 0.0, ..band };
         }
         let node_span = |other: &Place| {
@@ -100,8 +101,10 @@ impl StageLayout {
         };
         let nodes = self.places.iter().filter(|other| other.process != owner.process).filter_map(node_span);
         let lines = links.iter().flat_map(|link| link.spans_between(band.y + 2.0, band.bottom() - 2.0));
+        let rows = self.places.iter().filter_map(|place| self.value_row(place));
+        let rows = rows.filter(|row| row.intersects(band.inflate(-0.5))).map(|row| (row.x, row.right()));
         let (mut left, mut right) = (band.x.max(area.x), band.right().min(area.right()));
-        for (start, end) in nodes.chain(lines) {
+        for (start, end) in nodes.chain(lines).chain(rows) {
             if (start + end) / 2.0 < x {
                 left = left.max(end + CLEARANCE_PX);
             } else {

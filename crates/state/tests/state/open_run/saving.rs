@@ -100,7 +100,7 @@ fn early_actions_are_numbers() {
 #[test]
 fn early_writes_get_their_values_back() {
     let (mut run, mut restored) = (raft(), raft());
-    for value in ["x1", "x2"] {
+    for value in ["x=1", "x=2"] {
         run.apply_action(Fault::Write(ShortText::new(value).unwrap(), Target::Process(ProcessId::Node(1))));
     }
     restored.restore_early_actions(&run.serialize_early_actions().unwrap(), false);
