@@ -6,6 +6,7 @@ use conclave_engine::scenarios::Layout;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, FencingMode, Job, MILLISECOND, ProcessId, ResumeOrder, SECOND, Target};
 use conclave_formats::{CLUSTER_SIZES, ClusterForm, Setup};
+use conclave_learn::partition_writes::{PartitionWrites, next_write_value, partition_writes};
 use conclave_learn::stale_write::advance_to_next_write;
 use conclave_learn::suggestion::{Suggestion, adapt_for_store, crashed_service_region, is_partitioned, suggest_next};
 
@@ -193,5 +194,35 @@ fn healing_is_suggested_when_a_cut_link_defeats_every_election() {
             conclave_test_support::scenario_run::open_document(&format!("algorithm: {algorithm}\nscript: {script}"));
         player.advance(12 * SECOND);
         assert_eq!(suggest_next(player.sim()), Suggestion::Heal, "{algorithm}");
+    }
+}
+
+#[test]
+fn the_tour_offers_a_write_on_each_side_of_its_partition() {
+    for (id, is_accepted_twice) in [("raft", true), ("paxos", true), ("zab", false), ("appointed", true)] {
+        let setup = Setup::default_for(Algorithm::by_id(id).expect("an algorithm")).for_fresh_play();
+        let mut player = start(&setup);
+        for step in [Suggestion::Crash, Suggestion::Partition] {
+            assert_eq!(wait_for_suggestion(&mut player), step, "{id}");
+            assert_eq!(partition_writes(player.sim()), None, "{id}");
+            follow(&mut player, &setup, step);
+        }
+        assert_eq!(wait_for_suggestion(&mut player), Suggestion::Heal, "{id}");
+        for sides_left in [2, 1] {
+            // The user stops to read.
+            player.advance(20 * SECOND);
+            let Some(PartitionWrites::Offered(nodes)) = partition_writes(player.sim()) else { panic!("{id}") };
+            assert_eq!(nodes.len(), sides_left, "{id}");
+            player.apply_action(Fault::Write(next_write_value(player.sim()), Target::Process(nodes[0])));
+        }
+        player.advance(20 * SECOND);
+        assert_eq!(partition_writes(player.sim()), is_accepted_twice.then_some(PartitionWrites::Competing), "{id}");
+        assert_eq!(wait_for_suggestion(&mut player), Suggestion::Heal, "{id}");
+        player.apply_action(Fault::Heal);
+        assert_eq!(wait_for_suggestion(&mut player), Suggestion::StartWorkload, "{id}");
+        player.advance(5 * SECOND);
+        let writes = player.sim().accounts().writes();
+        let holders: Vec<_> = writes.map(|write| (write.value.to_string(), write.holders().len())).collect();
+        assert_eq!(holders, [("x=1".to_owned(), 0), ("x=2".to_owned(), 4)], "{id}");
     }
 }

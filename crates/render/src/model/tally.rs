@@ -27,9 +27,22 @@ pub(crate) struct Majority {
 
 impl Tally {
     /// Counts the copies of a write like votes. Only the `holders` among the `voters` count.
-    pub(crate) fn of_copies(holders: NodeSet, voters: NodeSet, needed: usize, joint_voters: Option<[NodeSet; 2]>) -> Tally {
+    pub(crate) fn of_copies(
+        holders: NodeSet,
+        voters: NodeSet,
+        needed: usize,
+        joint_voters: Option<[NodeSet; 2]>,
+    ) -> Tally {
         let counted = if joint_voters.is_some() { holders } else { holders & voters };
-        Tally { term: None, kind: QuorumKind::Votes, needed: needed as u8, voters, counted, joint_voters, lacks_quorum: false }
+        Tally {
+            term: None,
+            kind: QuorumKind::Votes,
+            needed: needed as u8,
+            voters,
+            counted,
+            joint_voters,
+            lacks_quorum: false,
+        }
     }
 
     pub fn granted(&self) -> usize {

@@ -4,8 +4,8 @@
 use super::legend::LegendEntry;
 use super::mark::{Mark, labels_in};
 use super::{
-    Arrangement, Context, Picture, StageLayout, StageOptions, StageState, backdrop, board, hub_card, regions, sites, store_card,
-    timing_labels, values,
+    Arrangement, Context, Picture, StageLayout, StageOptions, StageState, backdrop, board, hub_card, regions, sites,
+    store_card, timing_labels, values,
 };
 use crate::model::motion::VisibleMessage;
 use conclave_engine::sim::{Micros, Simulation, Term};
@@ -80,7 +80,11 @@ impl Boxes {
     pub const ALL: Boxes = Boxes { cards: Boxes::CARDS.cards, ..Boxes::BOARD };
 
     pub fn and(self, other: Boxes) -> Boxes {
-        Boxes { cards: self.cards.or(other.cards), board: self.board.or(other.board), values: self.values.or(other.values) }
+        Boxes {
+            cards: self.cards.or(other.cards),
+            board: self.board.or(other.board),
+            values: self.values.or(other.values),
+        }
     }
 
     /// Adds the latest writes of `sim` to its `state`.

@@ -126,7 +126,10 @@ impl ElectionPacer {
         let (mut changes, mut remaining, mut hold) = (Changes::default(), real_time, None);
         while remaining > 0 && hold.is_none() {
             let election = can_slow.then(|| self.election_to_slow(player.sim(), holds)).flatten();
-            let writes = self.writes.as_mut().filter(|writes| can_slow && election.is_none() && writes.wants_slow_motion(player.sim()));
+            let writes = self
+                .writes
+                .as_mut()
+                .filter(|writes| can_slow && election.is_none() && writes.wants_slow_motion(player.sim()));
             self.is_slowed = election.is_some() || writes.is_some();
             let (simulated, real) = if self.is_slowed { (latency, ROUND_DURATION) } else { normal_rate };
             let wanted = (remaining * simulated / real).max(1);

@@ -2,10 +2,13 @@
 
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::to_sim_time;
+use conclave_engine::scenarios::Entry;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{Fault, Job, MILLISECOND, Micros, ProcessId, SECOND, Target};
+use conclave_engine::sim::{Fault, Job, MILLISECOND, Micros, ProcessId, SECOND, ShortText, Target};
 use conclave_formats::Setup;
-use conclave_render::story::{ElectionPacer, MAX_SLOW_TIME, MAX_SLOW_TIME_WITHOUT_QUORUM, SPEEDS, default_speed};
+use conclave_render::story::{
+    ElectionPacer, MAX_SLOW_TIME, MAX_SLOW_TIME_FOR_WRITES, MAX_SLOW_TIME_WITHOUT_QUORUM, SPEEDS, default_speed,
+};
 
 const FRAME: Micros = 20 * MILLISECOND;
 
@@ -142,4 +145,51 @@ fn pacing_does_not_change_the_history() {
         plain.seek(viewer.player.now());
         assert!(plain.sim().history().events().eq(viewer.player.sim().history().events()), "{}", algorithm.id());
     }
+}
+
+fn following_writes(setup: &Setup) -> Viewer {
+    let viewer = Viewer::with_leader(setup);
+    Viewer { pacer: viewer.pacer.slowing_writes(), ..viewer }
+}
+
+fn write_to(target: Target) -> Fault {
+    Fault::Write(ShortText::new("x=1").expect("a short value"), target)
+}
+
+#[test]
+fn a_write_is_slowed_until_it_commits() {
+    for id in ["raft", "paxos", "zab", "appointed"] {
+        let mut viewer = following_writes(&Setup::default_for(Algorithm::by_id(id).expect("an algorithm")));
+        viewer.player.apply_action(write_to(Target::Leader));
+        let mut waited = 0;
+        while viewer.player.sim().clients().write_counts().written == 0 {
+            viewer.frame();
+            waited += FRAME;
+        }
+        assert!((1_500 * MILLISECOND..MAX_SLOW_TIME_FOR_WRITES).contains(&waited), "{id}: {waited} µs");
+        viewer.watch(20);
+        assert_eq!(viewer.watch(10), 0, "{id}");
+    }
+}
+
+#[test]
+fn a_write_that_cannot_commit_is_slowed_for_a_limited_time() {
+    let mut viewer = following_writes(&raft());
+    let leader = viewer.leader().expect("a leader");
+    for node in (1..=5).map(ProcessId::Node).filter(|&node| node != leader).take(3) {
+        viewer.player.apply_action(Fault::Crash(Target::Process(node)));
+    }
+    viewer.player.apply_action(write_to(Target::Leader));
+    assert!((SECOND..=MAX_SLOW_TIME_FOR_WRITES + SECOND).contains(&viewer.watch(60)));
+}
+
+#[test]
+fn scripted_writes_play_at_the_normal_speed() {
+    let mut setup = raft();
+    let times = (0..100).map(|index| 3 * SECOND + index * 100 * MILLISECOND);
+    setup.scenario.script = times.map(|at| Entry::at(at, write_to(Target::Leader))).collect();
+    let mut viewer = following_writes(&setup);
+    viewer.player.apply_action(Fault::Heal);
+    assert_eq!(viewer.watch(30), 0);
+    assert!(viewer.player.sim().clients().write_counts().written > 10);
 }

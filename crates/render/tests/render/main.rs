@@ -19,4 +19,5 @@ mod story;
 mod timeline;
 mod timeline_zoom;
 mod timing;
+mod values;
 mod zab_stage;

@@ -37,6 +37,45 @@ fn vote_boxes(marks: &[Mark], origin: Point, owner: Option<ProcessId>) -> Vec<Pl
     bounds.map(|bounds| Placed { text: "a vote box".into(), bounds, inside: None, owner }).collect()
 }
 
+/// The boxes among `marks`, which hide the links behind them.
+fn opaque_boxes(marks: &[Mark], origin: Point) -> Vec<Rect> {
+    let rects = |mark: &Mark| match mark {
+        Mark::Box(rect, ..) => vec![Rect { x: rect.x + origin.x, y: rect.y + origin.y, ..*rect }],
+        Mark::Colored(_, inner) => opaque_boxes(inner, origin),
+        _ => Vec::new(),
+    };
+    marks.iter().flat_map(rects).collect()
+}
+
+/// The values keep clear of each other, of the other nodes, of the boxes and of the `texts`. So does the client.
+fn value_problems(picture: &Picture, texts: &[Placed]) -> Vec<String> {
+    let (layout, mut problems) = (&picture.layout, Vec::new());
+    let mut client = opaque_boxes(&picture.client, Point::default()).into_iter();
+    let card = client.next();
+    for rect in client.chain(labels_in(&picture.client).iter().map(|label| label.bounds())) {
+        if !card.is_some_and(|card| card.contains(rect)) {
+            problems.push("something leaves the client's card".to_owned());
+        }
+    }
+    let mut boxes = Vec::from_iter(card.map(|card| (card, None, "the client")));
+    for node in &picture.nodes {
+        let rects = opaque_boxes(&node.values, node.place.center);
+        boxes.extend(rects.into_iter().map(|rect| (rect, Some(node.place.process), "a value")));
+    }
+    for (index, &(rect, owner, name)) in boxes.iter().enumerate() {
+        let cards = [layout.hub, layout.store, layout.board, layout.ranking].into_iter().flatten();
+        let mut others = cards.chain(boxes[..index].iter().map(|other| other.0));
+        let hits = |place: &Place| Some(place.process) != owner && rect.intersects_circle(place.center, place.radius);
+        if !layout.bounds.contains(rect) || others.any(|other| other.intersects(rect)) || layout.places.iter().any(hits)
+        {
+            problems.push(format!("{name} overlaps a box, a node or the edge"));
+        }
+        let covered = texts.iter().filter(|text| text.bounds.intersects(rect));
+        problems.extend(covered.map(|text| format!("{name} covers {:?}", text.text)));
+    }
+    problems
+}
+
 pub fn problems(picture: &Picture, messages: &[VisibleMessage], now: Micros) -> Vec<String> {
     [text_problems(picture, now), node_problems(picture), message_problems(picture, messages)].concat()
 }
@@ -102,6 +141,7 @@ fn text_problems(picture: &Picture, now: Micros) -> Vec<String> {
         let is_on_box = [layout.hub, layout.store, layout.board].iter().flatten().any(|rect| rect.intersects(*bounds));
         check(owner.is_some() && inside.is_none() && is_on_box, "overlaps a box");
     }
+    problems.extend(value_problems(picture, &texts));
     problems
 }
 

@@ -7,6 +7,7 @@
 
 mod checks;
 mod systems;
+mod values;
 
 use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, Scheduler, SeekTarget, headless};
@@ -48,11 +49,12 @@ struct Sweep {
 
 impl Sweep {
     fn check(&mut self, run: &str, sim: &dyn Simulation, sizes: &[(f64, f64)], options: &StageOptions) {
-        let (state, mut messages) = (StageState::from_sim(sim), Vec::new());
+        let (mut state, mut messages) = (StageState::from_sim(sim), Vec::new());
+        let boxes = Boxes::ALL.and(options.boxes);
+        boxes.capture_values(sim, &mut state);
         collect_visible_messages(sim, sim.now(), &mut messages);
         for &(width, height) in sizes {
-            let picture =
-                Picture::new(state.clone(), &StageOptions { width, height, boxes: Boxes::ALL, ..options.clone() });
+            let picture = Picture::new(state.clone(), &StageOptions { width, height, boxes, ..options.clone() });
             self.pictures += 1;
             let problems = checks::problems(&picture, &messages, sim.now());
             let locate = |problem| format!("{problem}: {run} at {} ms, {width} x {height}", sim.now() / MILLISECOND);
@@ -286,6 +288,7 @@ fn nothing_overlaps_in_any_run_size_or_language() {
         }
         sweep.check_regions();
         sweep.check_designs();
+        sweep.check_values();
         sweep.check_random_systems();
     }
     assert!(sweep.pictures > sweep::size(200, 5_000), "only {} pictures were checked", sweep.pictures);

@@ -38,9 +38,9 @@ impl OpenRun {
         for action in &mut actions {
             match &mut action.fault {
                 Fault::Write(text, _) => {
-*text = write_value(writes);
-writes += 1;
-}
+                    *text = write_value(writes);
+                    writes += 1;
+                }
                 Fault::Read(text, _) => *text = ShortText::new("x").unwrap_or_default(),
                 _ => {}
             }

@@ -73,8 +73,8 @@ fn question(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'s
         Suggestion::AddApp => t!("controls-try-app"),
         Suggestion::Heal if !session.with_sim(is_partitioned) => t!("controls-try-heal-links"),
         Suggestion::Heal if session.with_sim(partition_writes) == Some(PartitionWrites::Competing) => {
-t!("controls-try-heal-writes")
-}
+            t!("controls-try-heal-writes")
+        }
         Suggestion::Heal => session.words().find("hint.heal").unwrap_or(t!("controls-try-heal")),
         Suggestion::Duel => session.words().find("hint.duel").unwrap_or_default(),
         Suggestion::Restart => t!("controls-try-restart"),

@@ -10,7 +10,8 @@ const CLEARANCE_PX: f64 = 4.0;
 /// A shorter arrow would be all head.
 const MIN_LENGTH_PX: f64 = 14.0;
 /// How far to the side of the node the arrow may start or bend, in the order in which they are tried.
-const OFFSETS_PX: [f64; 13] = [0.0, 45.0, -45.0, 80.0, -80.0, 120.0, -120.0, 170.0, -170.0, 240.0, -240.0, 330.0, -330.0];
+const OFFSETS_PX: [f64; 13] =
+    [0.0, 45.0, -45.0, 80.0, -80.0, 120.0, -120.0, 170.0, -170.0, 240.0, -240.0, 330.0, -330.0];
 
 /// `None` if every route would cross a label, a node or a box.
 pub(super) fn arrow(picture: &Picture, card: Rect, request: &Request) -> Option<Mark> {
@@ -45,7 +46,8 @@ pub(super) fn arrow(picture: &Picture, card: Rect, request: &Request) -> Option<
     let curved = OFFSETS_PX[1..].iter().flat_map(|&offset| {
         let bends = [offset, 0.0, -offset].map(|from| (start(from), Point::new(center.x + offset, center.y)));
         bends.into_iter().flat_map(move |(from, bend)| {
-            [bend, Point::new(bend.x, from.lerp(bend, 0.4).y)].map(|control| to_rim(Route { from, control, to: center }))
+            [bend, Point::new(bend.x, from.lerp(bend, 0.4).y)]
+                .map(|control| to_rim(Route { from, control, to: center }))
         })
     });
     let route = straight.chain(to_label).chain(curved).find(is_clear)?;

@@ -8,7 +8,11 @@ use crate::picture::{Context, Place};
 use conclave_text::t;
 
 /// The boxes and the text, relative to the center of the leader.
-pub(super) fn label(context: Context, place: &Place, CopyCount { leader, tally }: &CopyCount) -> (Vec<Mark>, Vec<Mark>) {
+pub(super) fn label(
+    context: Context,
+    place: &Place,
+    CopyCount { leader, tally }: &CopyCount,
+) -> (Vec<Mark>, Vec<Mark>) {
     let count = tally.granted();
     let needed = tally.needed;
     let note = if tally.joint_voters.is_some() {

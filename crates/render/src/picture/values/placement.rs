@@ -69,7 +69,8 @@ struct Search<'a> {
 impl Search<'_> {
     fn best_place(&self, arrangement: &Arrangement) -> ValuesPlace {
         let room = arrangement.room();
-        let nowhere = ValuesPlace { room, client: None, row_size: None, chip_width: self.chip_width, needs_board: false };
+        let nowhere =
+            ValuesPlace { room, client: None, row_size: None, chip_width: self.chip_width, needs_board: false };
         let is_fixed = self.fixed_layout(arrangement).is_some();
         let has_rows = !is_fixed && arrangement.nodes <= MAX_NODES_WITH_VALUES;
         for choice in CHOICES.into_iter().filter(|choice| has_rows || choice.chips.is_none()) {
