@@ -46,7 +46,6 @@ for (const [name, options, createPointer] of [
       await pointer.drag(offset(bottom, 0, 40), offset(n1, 80, -20));
       await play.expectLastAction(/N1 N4 N5 \| N2 N3/);
       await pointer.tap(await centerOf(stage.wall));
-      await play.menuItem("Heal").click();
       await expect(stage.wall).toHaveCount(0);
 
       await pointer.hold(offset(bottom, 0, 40), offset(bottom, 0, -20));
@@ -151,6 +150,8 @@ test("the focus follows the tour from one step to the next", async ({ page }) =>
     await play.press("Enter");
   }
   await expect(play.hint.getByRole("link", { name: "Compare two algorithms" })).toBeFocused();
+  await play.press("Enter");
+  await expect(page).toHaveURL(/compare\/.*-fenced/);
 });
 
 test("an exercise counts a gesture, and refuses one that exceeds its limit", async ({ page }) => {

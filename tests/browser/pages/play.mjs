@@ -75,6 +75,7 @@ export class PlayPage {
 
     // The action bar, and the menus of nodes and links
     this.actionBar = group(root, "Faults and actions");
+    this.writeButtons = button(this.actionBar, /^Write/);
     this.crashButton = button(this.actionBar, /^Crash /);
     this.pauseNodeButton = button(this.actionBar, /^Pause /);
     this.resumeButton = button(this.actionBar, /^Resume /);

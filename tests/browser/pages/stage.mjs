@@ -33,6 +33,8 @@ export class Stage {
     this.boxes = view.getByRole("img").and(view.locator(":not(.st-board)"));
     /** The logs, the voter lists or the acceptors. */
     this.board = view.locator(".st-board");
+    /** The card with the latest writes and their outcomes. */
+    this.client = view.locator(".st-part-client");
     this.service = view.locator(".st-part-hub");
     this.servers = view.locator(".node.server");
     this.wall = view.getByRole("button", { name: /^Partition that separates / });

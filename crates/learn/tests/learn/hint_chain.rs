@@ -200,7 +200,7 @@ fn healing_is_suggested_when_a_cut_link_defeats_every_election() {
 #[test]
 fn the_tour_offers_a_write_on_each_side_of_its_partition() {
     for (id, is_accepted_twice) in [("raft", true), ("paxos", true), ("zab", false), ("appointed", true)] {
-        let setup = Setup::default_for(Algorithm::by_id(id).expect("an algorithm")).for_fresh_play();
+        let setup = Setup::default_for(Algorithm::by_id(id).expect("an algorithm"));
         let mut player = start(&setup);
         for step in [Suggestion::Crash, Suggestion::Partition] {
             assert_eq!(wait_for_suggestion(&mut player), step, "{id}");

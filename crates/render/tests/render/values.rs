@@ -1,7 +1,9 @@
 //! The stage follows a write from the client to its commit.
 
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{Fault, Initiator, MILLISECOND, ProcessId, SECOND, ShortText, Simulation, Target};
+use conclave_engine::sim::{
+    DEFAULT_CAPACITY, Fault, Initiator, MILLISECOND, ProcessId, SECOND, ShortText, Simulation, Target,
+};
 use conclave_formats::{ClusterForm, Setup};
 use conclave_render::picture::{Boxes, Layers, Mark, Picture, StageOptions, StageState, labels_in, render_marks};
 
@@ -19,7 +21,7 @@ fn setup(id: &str) -> Setup {
 }
 
 fn start(setup: &Setup) -> Box<dyn Simulation> {
-    let mut sim = setup.scenario.open().expect("a valid scenario");
+    let mut sim = setup.scenario.open_with_history(DEFAULT_CAPACITY).expect("a valid scenario");
     sim.run_until(setup.preview_time() + SECOND);
     sim
 }

@@ -3,7 +3,9 @@
 use crate::{AWKWARD_SIZES, Random, SIZES, Sweep};
 use conclave_engine::scenarios::Layout;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{Fault, Initiator, Job, MILLISECOND, ProcessId, ShortText, Simulation, Target};
+use conclave_engine::sim::{
+    DEFAULT_CAPACITY, Fault, Initiator, Job, MILLISECOND, ProcessId, ShortText, Simulation, Target,
+};
 use conclave_formats::{ClusterForm, Setup};
 use conclave_render::picture::{Boxes, Layers, StageOptions};
 use conclave_test_support::sweep;
@@ -37,7 +39,7 @@ impl Sweep {
             let options = StageOptions { layers, boxes: Boxes::VALUES, ..StageOptions::default() };
             let run = format!("writes to {} with {} nodes, seed {seed}", setup.algorithm().id(), setup.scenario.nodes);
             let mut random = Random(seed);
-            let mut sim = setup.scenario.open().expect("a valid scenario");
+            let mut sim = setup.scenario.open_with_history(DEFAULT_CAPACITY).expect("a valid scenario");
             sim.run_until(setup.preview_time());
             for value in ["x=1", "x=2", "x=3", "x=10", "WWWWWWWW"] {
                 let node = ProcessId::Node(1 + random.below(sim.topology().nodes.into()) as u8);
@@ -49,6 +51,7 @@ impl Sweep {
                 sim.run_until(sim.now() + random.below(900) as u64 * MILLISECOND);
                 self.check(&run, sim.as_ref(), &sizes, &options);
             }
+            assert!(sim.accounts().writes().next().is_some(), "{run}");
         }
     }
 }

@@ -13,7 +13,9 @@ use leptos::prelude::*;
 #[component]
 pub fn WriteLayer(session: Session, signals: StageSignals) -> impl IntoView {
     let has_write = Signal::derive(move || {
-        session.with_sim_tracked(|sim| sim.replicates_writes() && sim.accounts().writes().next().is_some())
+        session.with_sim_tracked(|sim| {
+            sim.replicates_writes() && sim.history().actions.iter().any(|action| action.fault.is_client_request())
+        })
     });
     view! { <Lazy when=has_write load=move || load_values(session, signals)/> }
 }

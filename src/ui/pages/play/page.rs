@@ -103,7 +103,7 @@ pub fn PlayPage(
                             {region(Region::Failover)}
                         </HeadlineView>
                         {region(Region::Hint)}
-                        <StageLegend signals/>
+                        <StageLegend signals is_constant=true/>
                     </div>
                     <SessionStage session signals mode=StageMode::Play/>
                     {region(Region::Actions)}

@@ -24,7 +24,7 @@ pub(super) fn draw(picture: &Picture, values: &Values) -> Vec<Mark> {
     let title = font.label(t!("values-client"), Point::new(card.x + padding, card.center().y), Anchor::Start, "st-ink");
     let left = title.bounds().right() + 8.0;
     let area = Rect { x: left, w: card.right() - left - GAP_PX, ..card };
-    let (requests, cells) = if is_tall { columns(picture, values, area) } else { line(values, area) };
+    let (requests, cells) = if is_tall { columns(picture, values, area) } else { line(picture, values, area) };
     let mut marks = Vec::new();
     let mut awaited = Vec::new();
     for request in requests.iter().rev().filter(|request| request.status == ClientStatus::Waiting) {
@@ -59,6 +59,15 @@ fn status_word(status: ClientStatus) -> &'static str {
     }
 }
 
+/// Longest first.
+fn status_versions(picture: &Picture, request: &Request) -> Vec<String> {
+    let mut versions = vec![status_word(request.status).to_owned()];
+    if request.status == ClientStatus::Waiting {
+        versions.insert(0, t!("values-waiting-for", node = picture.name(request.receiver)));
+    }
+    versions
+}
+
 fn status_style(status: ClientStatus, size: f64) -> (Font, &'static str) {
     match status {
         ClientStatus::Confirmed => (Font::regular(size), "st-soft"),
@@ -74,32 +83,35 @@ fn columns(picture: &Picture, values: &Values, area: Rect) -> (Vec<Request>, Vec
     for (index, request) in requests.iter().enumerate() {
         let x = area.x + pitch * (index as f64 + 0.5);
         marks.push(ChipSize::LARGE.draw(request.chip, Point::new(x, area.y + 22.0), ChipSize::LARGE.width(values)));
-        let mut versions = vec![status_word(request.status).to_owned()];
-        if request.status == ClientStatus::Waiting {
-            versions.insert(0, t!("values-waiting-for", node = picture.name(request.receiver)));
-        }
         let (font, class) = status_style(request.status, 14.0);
-        let text = font.pick_or_shorten(&versions, pitch - GAP_PX);
+        let text = font.pick_or_shorten(&status_versions(picture, request), pitch - GAP_PX);
         marks.push(Mark::Text(font.label(text, Point::new(x, area.y + 48.0), Anchor::Middle, class)));
     }
     (requests, marks)
 }
 
-fn line(values: &Values, area: Rect) -> (Vec<Request>, Vec<Mark>) {
+fn line(picture: &Picture, values: &Values, area: Rect) -> (Vec<Request>, Vec<Mark>) {
     let chip_width = ChipSize::SMALL.width(values);
-    let cell_width = |request: &Request| {
-        chip_width + 3.0 * GAP_PX + status_style(request.status, MIN_FONT_PX).0.width(status_word(request.status))
+    let cell_width = |request: &Request, text: &str| {
+        chip_width + 3.0 * GAP_PX + status_style(request.status, MIN_FONT_PX).0.width(text)
     };
-    let fits = |requests: &Vec<Request>| requests.iter().map(cell_width).sum::<f64>() - GAP_PX <= area.w;
-    let requests = (1..=MAX_REQUESTS).rev().map(|count| select(values, count)).find(fits).unwrap_or_default();
+    let spare_width = |requests: &[Request]| {
+        area.w + GAP_PX - requests.iter().map(|request| cell_width(request, status_word(request.status))).sum::<f64>()
+    };
+    let mut selections = (1..=MAX_REQUESTS).rev().map(|count| select(values, count));
+    let requests = selections.find(|requests| spare_width(requests) >= 0.0).unwrap_or_default();
+    let mut spare = spare_width(&requests);
     let mut at = Point::new(area.x, area.center().y);
     let mut marks = Vec::new();
     for request in &requests {
-        marks.push(ChipSize::SMALL.draw(request.chip, at.offset(chip_width / 2.0, 0.0), chip_width));
         let (font, class) = status_style(request.status, MIN_FONT_PX);
-        let start = at.offset(chip_width + GAP_PX, 0.0);
-        marks.push(Mark::Text(font.label(status_word(request.status), start, Anchor::Start, class)));
-        at.x += cell_width(request);
+        let room = font.width(status_word(request.status)) + spare;
+        let text = font.pick_or_shorten(&status_versions(picture, request), room);
+        spare = (room - font.width(&text)).max(0.0);
+        let width = cell_width(request, &text);
+        marks.push(ChipSize::SMALL.draw(request.chip, at.offset(chip_width / 2.0, 0.0), chip_width));
+        marks.push(Mark::Text(font.label(text, at.offset(chip_width + GAP_PX, 0.0), Anchor::Start, class)));
+        at.x += width;
     }
     (requests, marks)
 }

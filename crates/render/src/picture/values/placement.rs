@@ -10,6 +10,10 @@ use crate::picture::{Arrangement, StageLayout, StageOptions, StageState, system}
 const MAX_NODES_WITH_VALUES: usize = 7;
 const MAX_CARD_WIDTH_PX: f64 = 420.0;
 const MARGIN_PX: f64 = 6.0;
+/// The board opens by itself only if the stage has this much height to spare, or is this wide. Otherwise, it would
+/// push out the client.
+const BOARD_AND_CLIENT_PX: f64 = 130.0;
+const BOARD_BESIDE_PX: f64 = 690.0;
 
 /// One way to show the layer.
 #[derive(Clone, Copy)]
@@ -56,7 +60,10 @@ pub(in crate::picture) fn reserve(
         None => place,
     };
     let has_logs = state.facts.first().is_some_and(|facts| facts.board.replica.is_some());
-    arrangement.values = Some(ValuesPlace { needs_board: has_logs && without_board.row_size.is_none(), ..place });
+    let bounds = arrangement.view_box();
+    let fits_board = bounds.h >= arrangement.min_height() + BOARD_AND_CLIENT_PX || bounds.w >= BOARD_BESIDE_PX;
+    arrangement.values =
+        Some(ValuesPlace { needs_board: has_logs && fits_board && without_board.row_size.is_none(), ..place });
 }
 
 struct Search<'a> {

@@ -10,7 +10,7 @@ pub(super) const VALUES_PER_NODE: usize = 2;
 /// The accounts keep this many writes up to date.
 const RECENT_WRITES: usize = 16;
 
-#[derive(PartialEq, Eq, Debug)]
+#[derive(Debug)]
 pub(in crate::picture) struct Values {
     /// Oldest first.
     pub(super) requests: Vec<Request>,
@@ -19,7 +19,17 @@ pub(in crate::picture) struct Values {
     pub(super) counts: Vec<CopyCount>,
     /// The term of the first leader. Entries from earlier terms were on the initial disks.
     first_term: Option<Term>,
+    /// Every stage compares its states. The pointer keeps this part of the comparison out of the first load.
+    is_equal: fn(&Values, &Values) -> bool,
 }
+
+impl PartialEq for Values {
+    fn eq(&self, other: &Values) -> bool {
+        (self.is_equal)(self, other)
+    }
+}
+
+impl Eq for Values {}
 
 /// A write as its client sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -74,6 +84,9 @@ pub(in crate::picture) fn capture(sim: &dyn Simulation, state: &mut StageState) 
         copies: nodes().flat_map(|node| last_values(sim, &writes, node)).collect(),
         counts: nodes().filter_map(|node| count_copies(sim, &writes, node)).collect(),
         first_term: sim.facts().tenures().first().and_then(|tenure| tenure.term),
+        is_equal: |a, b| {
+            (&a.requests, &a.copies, &a.counts, a.first_term) == (&b.requests, &b.copies, &b.counts, b.first_term)
+        },
     }));
 }
 
