@@ -22,7 +22,6 @@ paxos-bench-answers = Antworten
 ## Headlines and actions
 
 # The timer is the lease that the node granted, if any, and otherwise its leader timeout.
-paxos-algorithm-needs_writes = Phase 2 läuft nur, wenn ein Client einen Wert vorschlägt.
 paxos-headline-runs = Der Timeout von { $node } läuft in { $span } ab, falls kein Heartbeat oder Prepare ihn zurücksetzt.
 paxos-headline-before = Jeder Knoten wartet auf einen Leader. Der Knoten, dessen Timer zuerst abläuft, sendet Prepare.
 paxos-action-remove = { $who } zum Learner herabgestuft

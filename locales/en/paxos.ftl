@@ -22,7 +22,6 @@ paxos-bench-answers = replies
 ## Headlines and actions
 
 # The timer is the lease that the node granted, if any, and otherwise its leader timeout.
-paxos-algorithm-needs_writes = Phase 2 runs only when a client has a value to propose.
 paxos-headline-runs = { $node } will time out in { $span }, unless a heartbeat or a rival's Prepare resets its timer.
 paxos-headline-before = Every node waits to hear from a leader. The first node to time out sends Prepare.
 paxos-action-remove = demoted { $who } to a learner

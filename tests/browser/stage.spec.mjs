@@ -18,11 +18,12 @@ test("a Zab election shows each vote, each zxid and the deciding comparison", as
   }
 });
 
-test("a new Paxos run shows both phases", async ({ page }) => {
+test("a Paxos run shows the second phase after a write", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open("#/play/paxos");
   await play.play("1/2");
   await expect(play.headline).toContainText(/in ballot 1·.*3 of 5 promises/);
+  await play.writeButtons.click();
   await expect(page.getByText(/Accepted 1: 1·N\d x=1/)).toHaveCount(5);
 });
 

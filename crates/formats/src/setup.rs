@@ -14,7 +14,7 @@ use conclave_engine::sim::{
     Target, Value, WorkloadConfig,
 };
 use conclave_text::messages::run_status;
-use conclave_text::{Words, localized_scenario, t};
+use conclave_text::{localized_scenario, t};
 
 pub const SINGLE_DECREE_PRESET: &str = "single_decree";
 
@@ -199,14 +199,6 @@ impl Setup {
     /// a script suits any cluster size and preset.
     pub fn has_leader_writes(&self) -> bool {
         has_only_leader_writes(&self.scenario)
-    }
-
-    /// Prepares a run that the user starts from scratch on the Play page. Paxos gets client writes, because without a
-    /// value to propose it never sends Accept.
-    pub fn for_fresh_play(self) -> Setup {
-        let needs_writes = Words::for_algorithm(self.algorithm().id()).find("algorithm.needs_writes").is_some();
-        let is_idle = self.scenario.script.is_empty() && !self.scenario.is_single_decree();
-        if needs_writes && is_idle { self.with_leader_writes() } else { self }
     }
 
     /// Whether this is a figure of the Raft paper. It opens paused, and its node names make sense nowhere else.

@@ -11,14 +11,6 @@ use std::cell::{Cell, RefCell};
 pub fn current_route() -> AppRoute {
     let search = window().location().search().unwrap_or_default();
     let mut route = AppRoute::parse(&format!("{search}{}", hash()));
-    // A URL with parameters is a link to a specific run, which must not change.
-    if let Page::Play(RunSpec::New(setup)) = &mut route.page
-        && search.is_empty()
-        && !hash().contains('?')
-        && setup.builtin.is_none()
-    {
-        *setup = setup.clone().for_fresh_play();
-    }
     if route.pending_code().is_some()
         && let (Page::Play(run) | Page::Embed(run), Some(setup)) = (&mut route.page, STAND_IN.with_borrow(Clone::clone))
     {

@@ -1,4 +1,4 @@
-//! A fresh Paxos run on the Play page shows phase 2 after every election, and no existing URL changes its run.
+//! With `writes=on`, a Paxos run shows phase 2 after every election.
 
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
@@ -6,8 +6,8 @@ use conclave_engine::sim::{Fault, SECOND, Target};
 use conclave_formats::Setup;
 use conclave_formats::url::{AppRoute, Page, fits_short_url, short_url};
 
-fn fresh(id: &str) -> Setup {
-    Setup::default_for(Algorithm::by_id(id).expect("a known algorithm")).for_fresh_play()
+fn with_writes(id: &str) -> Setup {
+    Setup::default_for(Algorithm::by_id(id).expect("a known algorithm")).with_leader_writes()
 }
 
 fn open(url: &str) -> Setup {
@@ -17,7 +17,7 @@ fn open(url: &str) -> Setup {
 
 #[test]
 fn each_new_paxos_leader_completes_phase_two() {
-    let mut player = Player::new(fresh("paxos").recording()).expect("a valid scenario");
+    let mut player = Player::new(with_writes("paxos").recording()).expect("a valid scenario");
     for leaders in 1..=3 {
         player.advance(3 * SECOND);
         assert!(player.sim().clients().write_counts().written >= leaders);
@@ -27,7 +27,7 @@ fn each_new_paxos_leader_completes_phase_two() {
 
 #[test]
 fn writes_survive_a_resize_and_a_short_url() {
-    let setup = fresh("paxos").with_nodes(7);
+    let setup = with_writes("paxos").with_nodes(7);
     assert!(setup.has_leader_writes() && fits_short_url(&setup));
     assert!(short_url(&setup).ends_with("&writes=on"));
     assert_eq!(open(&short_url(&setup)), setup);
@@ -40,6 +40,5 @@ fn other_runs_get_no_writes() {
     let mut player = Player::new(linked.recording()).expect("a valid scenario");
     player.advance(2 * SECOND);
     assert_eq!(player.sim().clients().count(), 0);
-    assert!(fresh("raft").scenario.script.is_empty());
-    assert!(fresh("paxos").with_algorithm(Algorithm::first()).scenario.script.is_empty());
+    assert!(with_writes("paxos").with_algorithm(Algorithm::first()).scenario.script.is_empty());
 }

@@ -244,7 +244,7 @@ fn the_replay_rejects_the_seat_that_was_sold_twice_and_shows_it_sold_once() {
         for (seed, seconds) in
             [(setup.scenario.seed, 0), (setup.scenario.seed, 60), (2, 0), (3, 0), (4, 1), (5, 60), (6, 300)]
         {
-            let mut setup = setup.clone().with_job(Job::Database).with_seed(seed).for_fresh_play();
+            let mut setup = setup.clone().with_job(Job::Database).with_seed(seed);
             setup.scenario.store.fencing = FencingMode::Off;
             let context = format!("{}, seed {seed}, {seconds} s per hint", setup.algorithm().id());
             let mut viewer = Viewer::new(&setup, context.clone());

@@ -120,11 +120,11 @@ fn the_hint_offers_a_duel_unless_one_is_under_way() {
 
 #[test]
 fn the_picker_switches_between_both_kinds_of_paxos() {
-    let single = Setup::default_for(paxos()).for_fresh_play().with_single_decree(paxos());
+    let single = Setup::default_for(paxos()).with_leader_writes().with_single_decree(paxos());
     assert!(single.scenario.is_single_decree() && single.scenario.script.is_empty());
     assert!(conclave_formats::url::fits_short_url(&single));
-    let multi = single.with_algorithm(paxos()).for_fresh_play();
-    assert!(!multi.scenario.is_single_decree() && multi.has_leader_writes());
+    let multi = single.with_algorithm(paxos());
+    assert!(!multi.scenario.is_single_decree() && multi.scenario.script.is_empty());
 }
 
 #[test]

@@ -41,7 +41,7 @@ fn failover_symbols(setup: &Setup) -> Vec<String> {
 #[test]
 fn the_legend_names_the_common_symbols_of_a_failover_in_three_rows_on_a_phone() {
     for algorithm in Algorithm::all() {
-        let (id, setup) = (algorithm.id(), Setup::default_for(algorithm).for_fresh_play());
+        let (id, setup) = (algorithm.id(), Setup::default_for(algorithm));
         let legend = picture(setup.scenario.open().expect("a valid scenario").as_ref(), &laptop()).legend();
         let symbols: Vec<String> = (1..=3).flat_map(|seed| failover_symbols(&setup.clone().with_seed(seed))).collect();
         assert!(symbols.len() > 50, "{id}");

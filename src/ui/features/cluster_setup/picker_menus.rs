@@ -81,7 +81,7 @@ fn algorithm_choices(session: Session) -> impl IntoView {
             Some(algorithm) => with_protocol(session.scope(), algorithm, move || {
                 start_run(session, move |setup| {
                     let setup = setup.with_size_before_single_decree(PREVIOUS_NODE_COUNT.get());
-                    let mut setup = setup.with_algorithm(algorithm).for_fresh_play();
+                    let mut setup = setup.with_algorithm(algorithm);
                     // Every algorithm first shows the damage, as when the store is added.
                     if setup.scenario.workload.job != Job::None {
                         setup.scenario.store.fencing = FencingMode::Off;

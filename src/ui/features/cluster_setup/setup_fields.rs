@@ -59,9 +59,7 @@ pub fn ScenarioSelect(session: Session) -> impl IntoView {
             start_run(session, move |_| Setup::from_builtin(builtin));
             session.announcer().announce(&localized_scenario(builtin).description);
         }
-        None => start_run(session, move |setup| {
-            Setup::default_for(setup.algorithm()).with_nodes(setup.scenario.nodes).for_fresh_play()
-        }),
+        None => start_run(session, move |setup| Setup::default_for(setup.algorithm()).with_nodes(setup.scenario.nodes)),
     };
     let options = move || {
         session.setup().with(|setup| {
