@@ -11,7 +11,7 @@ async function firstVisit(page) {
   return play;
 }
 
-test("the first screen says what the app is, suggests one action and has at most 25 controls", async ({ page }) => {
+test("the first screen says what the app is, suggests one action and has at most 26 controls", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open("", { firstVisit: true });
   await play.expectLeader();
@@ -22,7 +22,7 @@ test("the first screen says what the app is, suggests one action and has at most
     await expect(play.suggestedAction).toHaveText(["Crash the leader"]);
     const controls = await visibleControls(page);
     expect(controls).toContain("More");
-    expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(25);
+    expect(controls.length, controls.join(", ")).toBeLessThanOrEqual(26);
   };
   await checkScreens(page, { viewports: ["desktop", "phone"], check });
 });

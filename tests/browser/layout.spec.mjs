@@ -178,21 +178,21 @@ for (const viewport of ["desktop", "phone"]) {
       await expect(buttons).toHaveText([...labels, "More"]);
       expect(await places()).toEqual(before);
     };
-    await expectButtons("Crash N1", "Pause N1", "Partition");
+    await expectButtons("Write to N1", "Crash N1", "Pause N1", "Partition");
     await play.crashButton.click();
-    await expectButtons("Restart N1", "Pause node", "Partition");
+    await expectButtons("Write", "Restart N1", "Pause node", "Partition");
 
     await play.play("1");
     await expect(play.title).toHaveText(/^N[2-5] took over/);
     await play.pause();
     const leader = await play.stage.numberOf(play.stage.leader);
-    await expectButtons(`Crash N${leader}`, `Pause N${leader}`, "Partition");
+    await expectButtons(`Write to N${leader}`, `Crash N${leader}`, `Pause N${leader}`, "Partition");
 
     const follower = leader === 3 ? 4 : 3;
     await play.stage.node(follower).click();
-    await expectButtons(`Crash N${follower}`, `Pause N${follower}`, "Partition");
+    await expectButtons(`Write to N${follower}`, `Crash N${follower}`, `Pause N${follower}`, "Partition");
     await play.press("c");
-    await expectButtons(`Crash N${follower}`, `Pause N${follower}`, "Heal");
+    await expectButtons(`Write to N${follower}`, `Crash N${follower}`, `Pause N${follower}`, "Heal");
     await play.chooseFromMore("Restart N1");
     await play.expectLastAction(/restarted N1/);
   });

@@ -126,6 +126,20 @@ fn a_value_from_the_majority_replaces_one_from_the_minority() {
 }
 
 #[test]
+fn an_isolated_patroni_primary_confirms_a_write_that_is_then_lost() {
+    let mut sim = start(&setup("lease"));
+    let primary = sim.leader().expect("a leader");
+    act(sim.as_mut(), Fault::Isolate(Target::Process(primary)), 0);
+    act(sim.as_mut(), write("x=1", primary), 100);
+    assert_eq!(texts(&draw(sim.as_ref(), LAPTOP).client), "Client x=1 confirmed");
+    sim.run_until(sim.now() + 90 * SECOND);
+    act(sim.as_mut(), write("x=2", primary), 100);
+    let picture = draw(sim.as_ref(), LAPTOP);
+    assert_eq!(texts(&picture.client), "Client x=1 lost x=2 refused");
+    assert_eq!(values_of(&picture, primary), "~x=1~");
+}
+
+#[test]
 fn kafka_counts_its_in_sync_replicas() {
     let mut sim = start(&setup("appointed"));
     let leader = sim.leader().expect("a leader");

@@ -23,6 +23,8 @@ fn setups(nodes: u8) -> Vec<Setup> {
         layout.into_iter().for_each(|layout| form.set_layout(layout));
         setups.push(form.build().expect("a valid form"));
     }
+    let raft_and_patroni = [setups[0].clone(), setups[5].clone()];
+    setups.extend(raft_and_patroni.map(Setup::with_app));
     setups
 }
 
@@ -34,7 +36,7 @@ impl Sweep {
     pub fn check_values(&mut self) {
         let sizes = [&SIZES[..], &AWKWARD_SIZES, &PLAY_SIZES].concat();
         let runs = [5, 3, 7, 1, 2, 4, 6, 9, 16].into_iter().flat_map(setups);
-        for (seed, setup) in sweep::sample((1..).zip(runs), 3) {
+        for (seed, setup) in sweep::sample((1..).zip(runs), 5) {
             let layers = if seed % 4 == 0 { Layers::ALL } else { Layers::default() };
             let options = StageOptions { layers, boxes: Boxes::VALUES, ..StageOptions::default() };
             let run = format!("writes to {} with {} nodes, seed {seed}", setup.algorithm().id(), setup.scenario.nodes);

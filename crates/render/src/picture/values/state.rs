@@ -114,6 +114,7 @@ fn last_values(sim: &dyn Simulation, writes: &[&WriteTrail], node: ProcessId) ->
         let look = match copy.discarded {
             Some(mark) if mark.at < last_action_at => continue,
             Some(_) => Look::Discarded,
+            None if write.status(sim) == ClientStatus::Lost => Look::Lost,
             None if copy.is_committed => Look::Committed,
             None => Look::Pending,
         };
