@@ -36,7 +36,8 @@ pub(super) fn Board(signals: StageSignals) -> impl IntoView {
     }
 }
 
-/// Whether the log layer is on. The scenario and the lesson's step decide, unless the user has pressed Log.
+/// Whether the log layer is on. The scenario, the lesson's step and the room for values decide, unless the user has
+/// pressed Log.
 pub(super) fn log_layer(ctx: StageContext) -> Memo<bool> {
     let (panels, signals) = (ctx.overlays.panels, ctx.signals);
     let is_default = Memo::new(move |_| {
@@ -49,7 +50,7 @@ pub(super) fn log_layer(ctx: StageContext) -> Memo<bool> {
             false => setup.scenario.involves_logs(),
         });
         let acceptor = ctx.session.with_sim_tracked(|sim| sim.inspect(ProcessId::Node(1)).acceptor);
-        is_wanted || signals.needs_board_for_values.get() || acceptor.is_some_and(|acceptor| acceptor.is_single_decree)
+        is_wanted || acceptor.is_some_and(|acceptor| acceptor.is_single_decree)
     });
     // Only Play remembers the choice from the last visit.
     if !ctx.is_play_page {
@@ -61,7 +62,9 @@ pub(super) fn log_layer(ctx: StageContext) -> Memo<bool> {
         }
     });
     render_effect(move || panels.report_board(signals.needs_board.get()));
-    Memo::new(move |_| panels.board_choice.get().unwrap_or_else(|| is_default.get()))
+    Memo::new(move |_| {
+        panels.board_choice.get().unwrap_or_else(|| is_default.get() || signals.needs_board_for_values.get())
+    })
 }
 
 /// On the Play page, a run that asks who can be elected keeps the answers off the board until the user wants them.
