@@ -43,8 +43,9 @@ pub fn latest(player: &Player) -> Account {
     tell(&words(player), player.sim(), player.sim().accounts().latest_failover().unwrap())
 }
 
+/// The rows as Details has them.
 pub fn full_text(account: &Account) -> String {
-    account.rows.iter().map(Row::in_full).collect::<Vec<_>>().join("\n")
+    account.rows.iter().map(Row::with_details).collect::<Vec<_>>().join("\n")
 }
 
 /// Checks that the rows of the latest failover have these parts, in order.
@@ -77,7 +78,7 @@ pub fn assert_well_formed(player: &Player) {
     };
     assert!(account.rows.len() <= 5, "{}", context());
     for row in &account.rows {
-        assert!(row.text.split(". ").count() <= 2 && !row.title.contains(". "), "{}", context());
+        assert!(!row.text.contains(". ") && !row.title.contains(". "), "{}", context());
         assert!(row.title.split(' ').count() <= 20 && row.text.split(' ').count() <= 45, "{}", context());
         assert!(!row.in_full().contains("failover-") && !row.in_full().contains("  "), "{}", context());
     }

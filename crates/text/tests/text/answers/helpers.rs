@@ -1,0 +1,67 @@
+//! Reads the story of a run as Play shows it.
+
+use crate::failover::helpers::words;
+use conclave_engine::playback::player::Player;
+use conclave_text::answers::{answer, earlier_accounts};
+use conclave_text::failover::Row;
+
+pub const CLUSTERS: [&str; 13] = [
+    "raft",
+    "raft, settings: {preset: etcd}",
+    "paxos",
+    "paxos, settings: {preset: single_decree}",
+    "zab",
+    "bully",
+    "ring",
+    "zookeeper",
+    "lease",
+    "kafka",
+    "kafka, settings: {acks_all: false}",
+    "lease, settings: {preset: patroni}",
+    "lease, settings: {preset: patroni, synchronous_mode: true}",
+];
+
+/// The title and the rows.
+pub fn story(player: &Player) -> String {
+    let headline = answer(&words(player), player.sim());
+    let rows: Vec<String> = headline.account.iter().flat_map(|account| &account.rows).map(Row::in_full).collect();
+    format!("{}\n{}", headline.story_title(), rows.join("\n"))
+}
+
+/// The folded lines. One that tells of damage begins with "!".
+pub fn earlier(player: &Player) -> Vec<String> {
+    let accounts = earlier_accounts(&words(player), player.sim(), 50).accounts;
+    accounts.iter().map(|it| format!("{}{} {}", if it.has_damage { "!" } else { "" }, it.action, it.result)).collect()
+}
+
+/// Checks that the story has these parts, in order.
+#[track_caller]
+pub fn assert_story(player: &Player, parts: &[&str]) {
+    assert_short(player);
+    let text = story(player);
+    let mut rest = text.as_str();
+    for part in parts {
+        let Some((_, after)) = rest.split_once(part) else { panic!("no \"{part}\" in its place in:\n{text}") };
+        rest = after;
+    }
+}
+
+/// A row is a title and one sentence, with at most one time.
+#[track_caller]
+pub fn assert_short(player: &Player) {
+    let Some(account) = answer(&words(player), player.sim()).account else { return };
+    let context = || format!("{}\n{:?}", story(player), player.recording().actions);
+    assert!(account.rows.len() <= 6, "{}", context());
+    for row in account.rows.iter().filter(|_| player.sim().elects_leader()) {
+        let text = row.in_full();
+        assert!(!row.title.is_empty() && !row.text.contains(". "), "{}", context());
+        assert!(!text.contains("answer-") && !text.contains("  ") && !text.contains('{'), "{}", context());
+    }
+    // An action can have a duration of its own, and may be told apart from others by its time.
+    let names_action = |row: &Row| ["You ", "the action at"].iter().any(|part| row.in_full().contains(part));
+    for row in account.rows.iter().skip(1).filter(|row| !row.is_alarming && !names_action(row)) {
+        let text = row.in_full();
+        let times = text.split([' ', '.', ',', ':']).filter(|word| ["ms", "s", "min"].contains(word)).count();
+        assert!(times <= 1, "{}", context());
+    }
+}
