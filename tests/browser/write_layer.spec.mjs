@@ -49,7 +49,7 @@ test("Write goes to the selected node, and Undo takes the client away", async ({
 
 test("the Log opens by itself in a large cluster, and can be closed", async ({ page }) => {
   const play = new PlayPage(page);
-  await play.open("#/play/raft?n=9&t=2s");
+  await play.open("#/play/raft?n=9&t=2s", { firstVisit: true });
   await play.writeButtons.click();
   await expect(play.stage.board).toContainText("x=1");
   await expect(play.stage.client).toContainText("x=1");
