@@ -40,6 +40,9 @@ export class PlayPage {
     this.whyButton = button(this.headline, "Details");
     this.failoverRows = root.getByRole("list", { name: "The failover, step by step" }).getByRole("listitem");
     this.stallRows = root.getByRole("list", { name: "The stall, step by step" }).getByRole("listitem");
+    this.answerRows = root.getByRole("list", { name: "The action, step by step" }).getByRole("listitem");
+    this.earlier = region(root, "Earlier actions");
+    this.earlierLines = this.earlier.locator("li > button:visible");
     this.writeStatus = root.locator(".headline-writes");
     this.allRowsButton = button(this.headline, "All steps");
     this.phases = root.getByRole("list", { name: "Where the time went" }).getByRole("listitem");

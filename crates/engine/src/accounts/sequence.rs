@@ -4,14 +4,14 @@ use super::Accounts;
 use super::actions::ActionAccount;
 use super::failover::{Choice, Failover, Faults, Mark};
 use super::stall::WriteStall;
-use std::borrow::Cow;
+use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Entry<'a> {
     Failover(&'a Failover),
     Stall(&'a WriteStall),
     /// It has only the actions that no failover or stall explains.
-    Action(Cow<'a, ActionAccount>),
+    Action(Arc<ActionAccount>),
 }
 
 impl Entry<'_> {
@@ -65,7 +65,7 @@ impl<'a> Accounts<'a> {
         let mut latest: Vec<Mark> = outages.iter().map(Entry::began).collect();
         let mut entries = Vec::new();
         let mut next_change: Option<Mark> = None;
-        for account in self.actions().rev() {
+        for account in self.actions().iter().rev() {
             let mut own = account.actions.clone();
             if account.is_fault_or_repair() {
                 let last = own.all().last().map_or(account.began, |it| it.mark);
@@ -81,13 +81,14 @@ impl<'a> Accounts<'a> {
                 }
                 next_change = Some(account.began);
             }
-            if own == account.actions {
-                entries.push(((account.began, false), Entry::Action(Cow::Borrowed(account))));
-            } else if !own.is_empty() {
-                let mut rest = account.clone();
-                rest.actions = own;
-                entries.push(((account.began, false), Entry::Action(Cow::Owned(rest))));
+            if own.is_empty() {
+                continue;
             }
+            let mut rest = account.clone();
+            if own != account.actions {
+                Arc::make_mut(&mut rest).actions = own;
+            }
+            entries.push(((account.began, false), Entry::Action(rest)));
         }
         let is_told = |(latest, outage): &(Mark, Entry)| match outage {
             Entry::Failover(failover) => failover.is_eventful() || *latest > failover.began,

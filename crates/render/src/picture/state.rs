@@ -163,7 +163,11 @@ impl StageState {
         };
         for (facts, database) in state.facts.iter_mut().zip(sim.replication().map_or(Vec::new(), |it| it.databases)) {
             facts.database = Some(database);
-            facts.has_lost_writes = database.has_lost_writes;
+            // Once a client has written, only its writes count, and not those of `wal_rate`.
+            facts.has_lost_writes = database.has_lost_writes && {
+                let writes = sim.clients().write_counts();
+                writes.written == 0 || writes.lost > 0
+            };
         }
         if sim.has_system() {
             (system::renderers().capture)(sim, &mut state);

@@ -16,6 +16,7 @@ use super::failover::{Faults, Mark};
 use crate::sim::{Fault, LedgerEntry, Reason, RequestId};
 use reader::ActionLog;
 use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ActionAccount {
@@ -99,7 +100,7 @@ impl<'a> Accounts<'a> {
     }
 
     /// An account for every action in order, including those that a failover or a stall explains.
-    pub(super) fn actions(self) -> impl DoubleEndedIterator<Item = &'a ActionAccount> + Clone {
-        self.action_log().map_or(&[][..], |log| &log.accounts).iter().map(AsRef::as_ref)
+    pub(super) fn actions(self) -> &'a [Arc<ActionAccount>] {
+        self.action_log().map_or(&[], |log| &log.accounts)
     }
 }

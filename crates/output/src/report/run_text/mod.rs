@@ -80,6 +80,7 @@ pub fn describe_controls(source: &RunSource, recording: &Recording) -> String {
 /// # Errors
 /// Fails if the scenario is invalid.
 pub fn describe_run(recording: &Recording, until: Moment) -> Result<(String, Box<dyn Simulation>), ScenarioError> {
+    conclave_engine::accounts::actions::register();
     let scenario = &recording.scenario;
     let words = Words::for_algorithm(scenario.algorithm.id());
     let (timeline, simulation) = Timeline::replay(recording, 0, until)?;
