@@ -279,7 +279,13 @@ answer-awaits-nodes =
 answer-awaits-tcp = Die Verbindungen stehen wieder, aber TCP hat noch nicht erneut gesendet.
 answer-still-cut-off = Für { $nodes } ist { $peer } weiterhin nicht erreichbar.
 answer-unaware = { $node } weiß noch nicht, dass { $leader } ihn abgelöst hat.
-answer-diverged = { $node } hat Schreibvorgänge, die { $leader } fehlen, und kann erst nach einem Rewind folgen.
+answer-cannot-rejoin =
+    Für { $nodes } { $past ->
+        [true] gab
+       *[false] gibt
+    } es kein Zurück
+answer-diverged = Die Timeline von { $nodes } wich von { $leader } ab
+answer-needs-rewind = Die Schreibvorgänge, die { $leader } fehlen, müssten verworfen werden, aber die Einstellung use_pg_rewind ist aus.
 
 ## Ein Schreibvorgang
 

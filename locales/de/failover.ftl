@@ -130,7 +130,7 @@ failover-problem-former-rival = { $rival } führte nicht mehr, aber seine alten 
 failover-problem-handover = Nichts fiel aus: Es war eine geplante Übergabe.
 failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung von { $leader }.
 failover-problem-forced = { $leader } lief noch, aber das löste eine Wahl aus.
-failover-problem-joined = { $leader } lief noch, aber { $node } forderte ihn heraus.
+failover-problem-joined = { $leader } lief noch, aber { $node } wollte gleich nach dem Start führen.
 failover-problem-returned = { $node } hatte inzwischen einen Timeout und forderte { $leader } nach der Rückkehr heraus.
 failover-problem-unheard =
     { $has_closed ->
@@ -310,6 +310,7 @@ failover-defeat-stale-log =
 failover-defeat-outvoted = für { $nodes } reichte es{ $in_term } nicht, weil zu viele Stimmen an Rivalen gingen
 failover-defeat-split = { $rivals } teilten sich{ $in_term } die Stimmen, sodass niemand { $needed } bekam
 failover-defeat-preempted = { $node } wurde überholt ({ $term_word } zu niedrig)
+failover-defeat-all-preempted = { $nodes } wurden überholt ({ $term_word } zu niedrig)
 failover-defeat-refused = { $node } bekam von { $voters } eine Absage: { $reason }
 failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
 failover-defeat-unseated =
@@ -522,7 +523,7 @@ failover-progress-service =
 ## What it cost. The first sentence that applies becomes the title
 
 failover-cost-lost = Bestätigte Schreibvorgänge gingen verloren.
-failover-cost-unreplicated = { $leader } bestätigte { $time } lang Schreibvorgänge, die { $node } nie erreichten.
+failover-cost-unreplicated = { $leader } bestätigte { $time } lang Schreibvorgänge der Hintergrundlast, die { $node } nie erreichten.
 failover-cost-lag = { $node } lag { $lag } zurück.
 failover-cost-patroni-demotion = PostgreSQL auf { $leader } bestätigte weiter Commits, bis Patroni es herabgestuft hatte.
 failover-cost-patroni-diverged = { $node } konnte { $leader } nicht folgen, weil seine Timeline abgewichen war und kein Rewind stattgefunden hatte (use_pg_rewind).

@@ -285,7 +285,13 @@ answer-awaits-nodes =
 answer-awaits-tcp = The links have healed, but TCP has yet to retransmit.
 answer-still-cut-off = { $nodes } still can't reach { $peer }.
 answer-unaware = { $node } doesn't know yet that { $leader } has replaced it.
-answer-diverged = { $node } has writes that { $leader } lacks, and can't follow it until it is rewound.
+answer-cannot-rejoin =
+    { $nodes } { $past ->
+        [true] couldn't
+       *[false] can't
+    } rejoin
+answer-diverged = { $nodes } had diverged from { $leader }
+answer-needs-rewind = The writes that { $leader } lacks would have to be discarded, but the setting use_pg_rewind is off.
 
 ## A write
 

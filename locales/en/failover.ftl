@@ -130,7 +130,7 @@ failover-problem-former-rival = { $rival } had stopped leading, but its old mess
 failover-problem-handover = Nothing failed: this was a planned handover.
 failover-problem-reconfigured = The new membership interrupted { $leader }'s leadership.
 failover-problem-forced = { $leader } was still running, but that started an election.
-failover-problem-joined = { $leader } was still running, but { $node } challenged it.
+failover-problem-joined = { $leader } was still running, but { $node } sought the leadership as soon as it started.
 failover-problem-returned = { $node } had timed out meanwhile, and came back to challenge { $leader }.
 failover-problem-unheard =
     { $has_closed ->
@@ -310,6 +310,7 @@ failover-defeat-stale-log =
 failover-defeat-outvoted = { $nodes } fell short{ $in_term }, because too many votes went to rivals
 failover-defeat-split = { $rivals } split the vote{ $in_term }, so no candidate got { $needed }
 failover-defeat-preempted = a higher { $term_word } overtook { $node }'s
+failover-defeat-all-preempted = { $nodes } were each overtaken by a higher { $term_word }
 failover-defeat-refused = { $voters } refused { $node }: { $reason }
 failover-defeat-unfinished = { $node } gave up waiting for the election to finish
 failover-defeat-unseated =
@@ -522,7 +523,7 @@ failover-progress-service =
 ## What it cost. The first sentence that applies becomes the title
 
 failover-cost-lost = Acknowledged writes were lost.
-failover-cost-unreplicated = { $leader } acknowledged writes for { $time } that never reached { $node }.
+failover-cost-unreplicated = { $leader } acknowledged background writes for { $time } that never reached { $node }.
 failover-cost-lag = { $node } was { $lag } behind.
 failover-cost-patroni-demotion = PostgreSQL on { $leader } kept committing until Patroni had demoted it.
 failover-cost-patroni-diverged = { $node } couldn't follow { $leader }, because its timeline had diverged and it hadn't been rewound (use_pg_rewind).

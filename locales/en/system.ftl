@@ -105,8 +105,8 @@ system-role-holder = Holder
 system-role-worker = Waiting
 system-note-lost =
     { $count ->
-        [one] has { $count } lost write
-       *[other] has { $count } lost writes
+        [one] holds { $count } lost write
+       *[other] holds { $count } lost writes
     }
 system-note-lost-short = { $count } lost
 system-note-unreplicated =

@@ -105,7 +105,10 @@ fn a_promotion_names_the_replaced_primary_and_the_span_of_its_lost_writes() {
     assert_eq!(row(&text, "Not running"), Some("N3's agent (frozen)"));
     assert_in_order(
         &text,
-        &["N3 acknowledged writes for 67.9 s that never reached N1", "N2 was promoted. No other replica competed."],
+        &[
+            "N3 acknowledged background writes for 67.9 s that never reached N1",
+            "N2 was promoted. No other replica competed.",
+        ],
     );
 }
 

@@ -46,7 +46,7 @@ fn a_diverged_timeline_explains_the_lost_writes() {
 #[test]
 fn demotion_explains_lost_writes_and_a_slow_switchover() {
     let text = report("lag: 0", "80s", "{at: 35s, pause: 1}, {at: 75s, resume: 1}");
-    assert_in_order(&text, &["N1 acknowledged writes for 200 ms", "until Patroni had demoted it"]);
+    assert_in_order(&text, &["N1 acknowledged background writes for 200 ms", "until Patroni had demoted it"]);
     let text = report("lag: 0", "60s", "{at: 35s, cut: {from: 1, to: 2}}, {at: 45s, resign: 1}");
     assert_in_order(&text, &["Demotion: 3,2", "none lost"]);
 }

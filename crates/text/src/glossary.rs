@@ -2,6 +2,7 @@
 
 use crate::catalog::{self, Message};
 use crate::t;
+use conclave_engine::sim::CompactSort;
 use std::ops::Range;
 
 /// One term and its definition.
@@ -54,7 +55,7 @@ impl Glossary {
                 matches.extend(whole.map(|(start, end)| (start, end, index)));
             }
         }
-        matches.sort_by_key(|&(start, end, _)| (start, text.len() - end));
+        matches.sort_compactly_by_key(|&(start, end, _)| (start, text.len() - end));
 
         let mut mentions = Vec::new();
         let mut mentioned = vec![false; self.entries.len()];

@@ -4,6 +4,7 @@ use super::Accounts;
 use super::actions::ActionAccount;
 use super::failover::{Choice, Failover, Faults, Mark};
 use super::stall::WriteStall;
+use crate::sim::CompactSort;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -61,7 +62,7 @@ impl<'a> Accounts<'a> {
         let failovers = self.failovers().iter().filter(|it| !it.is_stall);
         let mut outages: Vec<Entry> = failovers.map(|it| Entry::Failover(it)).collect();
         outages.extend(self.stalls().map(Entry::Stall));
-        outages.sort_by_key(Entry::began);
+        outages.sort_compactly_by_key(Entry::began);
         let mut latest: Vec<Mark> = outages.iter().map(Entry::began).collect();
         let mut entries = Vec::new();
         let mut next_change: Option<Mark> = None;
@@ -95,7 +96,7 @@ impl<'a> Accounts<'a> {
             _ => true,
         };
         entries.extend(latest.into_iter().zip(outages).filter(is_told).map(|(mark, outage)| ((mark, true), outage)));
-        entries.sort_by_key(|&(order, _)| order);
+        entries.sort_compactly_by_key(|&(order, _)| order);
         entries.into_iter().map(|(_, entry)| entry).collect()
     }
 }

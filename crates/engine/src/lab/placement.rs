@@ -1,6 +1,6 @@
 //! Evaluates where a cluster's voters are: which region failures it survives, and how long a commit takes.
 
-use crate::sim::{Micros, NodeSet, ProcessId, Region, Simulation};
+use crate::sim::{CompactSort, Micros, NodeSet, ProcessId, Region, Simulation};
 
 /// The network time from a leader sending an entry until a majority of the voters has acknowledged it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -76,7 +76,7 @@ pub(super) fn majority_round_trip(sim: &dyn Simulation, node: ProcessId, availab
         let one_way = |from, to| if from == to { 0 } else { bound(sim.network().latency(from, to)) };
         let mut replies: Vec<_> =
             available.nodes().map(|peer| (one_way(node, peer) + one_way(peer, node), peer)).collect();
-        replies.sort_unstable();
+        replies.sort_compactly();
         let mut replied = NodeSet::default();
         replies.into_iter().find(|&(_, peer)| replied.insert(peer) && sim.members().is_majority(replied))
     };

@@ -8,7 +8,7 @@ use super::placeholders::CaptionValues;
 use super::recording::Recording;
 use super::scheduler::{NextStep, Scheduler};
 use crate::scenarios::{FigureButton, ScriptLine};
-use crate::sim::{END_OF_TIME, Fault, Micros};
+use crate::sim::{CompactSort, END_OF_TIME, Fault, Micros};
 
 /// A caption stops waiting for its condition after this many simulation steps in which no action was scheduled.
 pub(super) const MAX_WAITING_STEPS: u64 = 50_000;
@@ -38,7 +38,7 @@ impl CaptionTrack {
     /// Of several cues at the same time, the last one wins.
     pub fn from_cues(mut cues: Vec<Cue>) -> CaptionTrack {
         cues.reverse();
-        cues.sort_by_key(|cue| cue.at);
+        cues.sort_compactly_by_key(|cue| cue.at);
         cues.dedup_by_key(|cue| cue.at);
         CaptionTrack { cues }
     }

@@ -7,6 +7,7 @@
 mod checks;
 mod clock_drift;
 pub mod cluster;
+mod compact_sort;
 mod config;
 mod coordination;
 mod dirty_flags;
@@ -50,6 +51,7 @@ pub use cluster::node_set::NodeSet;
 pub use cluster::process_id::{MAX_NODES, ProcessId, Topology};
 pub use cluster::status::Status;
 pub use cluster::term_and_role::{Role, Term};
+pub use compact_sort::CompactSort;
 pub use config::data_value::DataValue;
 pub(crate) use config::settings::Relevance;
 pub use config::settings::{

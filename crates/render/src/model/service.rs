@@ -3,7 +3,7 @@
 use super::leader_countdown::{LeaderCountdown, ProcessState, leader_deadline, recorded_leader};
 use super::service_record::{self, ServiceRecord, service_record};
 use conclave_engine::sim::cluster::term_and_role::Term;
-use conclave_engine::sim::{CoordinationState, Inspection, ProcessId, Simulation, Status};
+use conclave_engine::sim::{CompactSort, CoordinationState, Inspection, ProcessId, Simulation, Status};
 use conclave_text::t;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -46,7 +46,7 @@ pub fn service_model(sim: &dyn Simulation, processes: &[ProcessState<'_>]) -> Se
     let cells = inspection.log.iter().zip(owners);
     let mut watches: Vec<(ProcessId, u64)> =
         servers.iter().flat_map(|(_, _, inspection)| inspection.watched_cells.iter().copied()).collect();
-    watches.sort_unstable();
+    watches.sort_compactly();
     let znodes: Vec<Znode> =
         cells.map(|(cell, &owner)| Znode { number: cell.number, term: cell.term, owner }).collect();
     let is_leader = |(_, status, inspection): &&&ProcessState<'_>| *status == Status::Up && inspection.leads_service;
@@ -141,7 +141,7 @@ mod tests {
         assert_eq!(service.znodes.len(), count);
         assert!(service.znodes.is_sorted_by_key(|znode| znode.number));
         let mut arrows = service.watch_arrows();
-        arrows.sort_unstable();
+        arrows.sort_compactly();
         assert_eq!(arrows, (1..count).map(|from| (from, from - 1)).collect::<Vec<_>>());
     }
 

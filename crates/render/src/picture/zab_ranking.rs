@@ -1,6 +1,6 @@
 //! Ranks the servers in a Zab election by epoch, zxid and server ID.
 
-use conclave_engine::sim::{Inspection, NodeSet, ProcessId, ServerRank, Simulation, Value};
+use conclave_engine::sim::{CompactSort, Inspection, NodeSet, ProcessId, ServerRank, Simulation, Value};
 use conclave_text::headline::reachable_voters;
 
 /// The field (epoch, zxid or server ID) that decides which of two Zab votes wins.
@@ -42,7 +42,7 @@ pub fn ranking(sim: &dyn Simulation, inspections: &[Inspection]) -> Vec<ServerRa
     let servers = sim.topology().nodes().zip(inspections);
     let eligible = servers.filter(|&(node, _)| contenders.contains(node) && has_weight(sim, node));
     let mut ranks = eligible.map(|(_, server)| server.rank).collect::<Option<Vec<_>>>().unwrap_or_default();
-    ranks.sort_by_key(|rank| std::cmp::Reverse(*rank));
+    ranks.sort_compactly_by_key(|rank| std::cmp::Reverse(*rank));
     ranks
 }
 

@@ -37,7 +37,7 @@ fn alarms(picture: &Picture) -> Vec<(ProcessId, &str)> {
 
 #[test]
 fn arrows_follow_replication_and_lost_writes_stay_on_their_node() {
-    for (app, alarm) in [("false", "has lost writes"), ("{ pace: 2s }", "has 3 lost writes")] {
+    for (app, alarm) in [("false", "holds lost writes"), ("{ pace: 2s }", "holds 3 lost writes")] {
         let healthy = picture(app, 9);
         assert_eq!(replication_arrows(&healthy), [(n(1), n(2)), (n(1), n(3))]);
         assert_eq!(alarms(&healthy), []);

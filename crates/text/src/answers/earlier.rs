@@ -8,6 +8,7 @@ use crate::names::with_names;
 use crate::t;
 use conclave_engine::accounts::Entry;
 use conclave_engine::accounts::failover::{Failover, Mark};
+use conclave_engine::sim::CompactSort;
 use conclave_engine::sim::Simulation;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -40,7 +41,7 @@ pub fn earlier_accounts(words: &Words, sim: &dyn Simulation, limit: usize) -> Ea
     if sim.accounts().challenger().is_none() || answer(words, sim).account.is_some() {
         entries.pop();
     }
-    entries.sort_by_key(is_live);
+    entries.sort_compactly_by_key(is_live);
     let latest = entries.split_off(entries.len().saturating_sub(limit));
     Earlier {
         accounts: latest.iter().map(|entry| fold(words, sim, entry)).collect(),

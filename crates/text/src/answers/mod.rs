@@ -43,7 +43,7 @@ pub fn answer(words: &Words, sim: &dyn Simulation) -> Headline {
     account.outcome = account.outcome.filter(|_| !keeps_title);
     if !sim.elects_leader() || headline.severity == Severity::Violation {
         let title = if sim.elects_leader() { t!("answer-violation") } else { t!("answer-decree") };
-        let row = Row::new(RowKind::Pending, None, title.into(), vec![headline.details.clone()]);
+        let row = Row::new(RowKind::Data, Some(entry.began()), title.into(), vec![headline.details.clone()]);
         account.rows.push(Row {
             is_alarming: sim.elects_leader(),
             is_routine: false,

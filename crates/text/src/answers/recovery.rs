@@ -51,6 +51,11 @@ pub(super) fn discards_confirmed_write(sim: &dyn Simulation, account: &ActionAcc
     discarded.trails.iter().any(|trail| trail.status(sim) == ClientStatus::Lost)
 }
 
+/// The nodes that can still get further.
+fn pending(recovery: &Recovery) -> NodeSet {
+    (recovery.searching | recovery.behind) - recovery.stranded
+}
+
 impl Teller<'_> {
     pub(super) fn tell_recovery(&self, recovery: &Recovery) -> Told {
         let discarded = Changes::find(self.sim, self.account, recovery, |copy| copy.discarded);
@@ -61,22 +66,20 @@ impl Teller<'_> {
             self.learned_row(recovery),
             self.discard_row(recovery, &discarded),
             self.catch_up_row(recovery, &fetched),
+            self.stranded_row(recovery),
             self.recovery_wait(recovery),
         ];
-        let title = match recovery.rejoined {
-            _ if !discarded.trails.is_empty() && discarded.nodes == recovery.nodes && recovery.rejoined.is_some() => {
-                Some(t!("answer-rejoined-and-discarded", nodes, values = discarded.values()))
-            }
-            Some(_) if recovery.caught_up.is_some() || recovery.behind.is_empty() => {
-                Some(t!("answer-rejoined", nodes,))
-            }
-            _ if self.account.situation.leader.is_none() => None,
-            _ if recovery.is_open() => Some(t!(
-                "answer-not-back-yet",
-                nodes = format_node_set(recovery.searching | recovery.behind),
-                count = (recovery.searching | recovery.behind).len()
-            )),
-            _ => None,
+        let pending = pending(recovery);
+        let is_back = recovery.rejoined.is_some();
+        let title = if is_back && !discarded.trails.is_empty() && discarded.nodes == recovery.nodes {
+            Some(t!("answer-rejoined-and-discarded", nodes, values = discarded.values()))
+        } else if is_back && recovery.behind.is_empty() {
+            Some(t!("answer-rejoined", nodes))
+        } else if pending.is_empty() && !recovery.stranded.is_empty() {
+            Some(t!("answer-cannot-rejoin", past = self.past, nodes = format_node_set(recovery.stranded)))
+        } else {
+            let is_waiting = recovery.is_open() && self.account.situation.leader.is_some();
+            is_waiting.then(|| t!("answer-not-back-yet", nodes = format_node_set(pending), count = pending.len()))
         };
         let result = match &title {
             _ if !discarded.trails.is_empty() => {
@@ -139,15 +142,20 @@ impl Teller<'_> {
         Some(Row { is_routine, ..Row::new(RowKind::Data, Some(mark), title, vec![text]) })
     }
 
+    fn stranded_row(&self, recovery: &Recovery) -> Option<Row> {
+        let leader = self.account.situation.leader.filter(|_| !recovery.stranded.is_empty())?;
+        let title = t!("answer-diverged", nodes = format_node_set(recovery.stranded), leader);
+        let mark = recovery.rejoined.unwrap_or(self.account.began);
+        Some(Row::new(RowKind::Data, Some(mark), title, vec![t!("answer-needs-rewind", leader)]))
+    }
+
     fn recovery_wait(&self, recovery: &Recovery) -> Option<Row> {
         let sim = self.sim;
-        let pending = Some(recovery.searching | recovery.behind).filter(|_| recovery.is_open())?;
+        let pending = Some(pending(recovery)).filter(|nodes| recovery.is_open() && !nodes.is_empty())?;
         let nodes = format_node_set(pending);
         let Some(leader) = self.account.situation.leader else {
             return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes,)));
         };
-        let is_diverged =
-            |node| sim.replication().is_some_and(|it| it.databases.iter().any(|db| db.node == node && db.is_diverged));
         let cut_off = pending & self.account.situation.unreached;
         let text = if pending.nodes().any(|node| sim.node(node).awaits_retransmission()) {
             t!("answer-awaits-tcp").into()
@@ -156,8 +164,6 @@ impl Teller<'_> {
             t!("answer-still-cut-off", nodes = format_node_set(cut_off), peer)
         } else if let Some(node) = pending.nodes().find(|&node| sim.node(node).is_leader()) {
             t!("answer-unaware", node, leader)
-        } else if let Some(node) = pending.nodes().find(|&node| is_diverged(node)) {
-            t!("answer-diverged", node, leader)
         } else {
             String::new()
         };

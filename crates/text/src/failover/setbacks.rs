@@ -5,7 +5,7 @@ use crate::formatting::{format_duration, format_node_set, printed_span, spell_co
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::accounts::failover::{Attempt, Defeat, Faults, Mark, Obstacle, Stall};
-use conclave_engine::sim::{Fault, Initiator, NodeSet, QuorumKind};
+use conclave_engine::sim::{CompactSort, Fault, Initiator, NodeSet, QuorumKind};
 
 impl Teller<'_> {
     pub(super) fn setbacks(&self) -> Option<Row> {
@@ -14,7 +14,7 @@ impl Teller<'_> {
         // The rivals in a split vote lose one election together.
         defeats.dedup_by(|a, b| matches!(a.2, Defeat::SplitVote(_)) && (a.0.term, a.2) == (b.0.term, b.2));
         let count = defeats.len() + self.failover.dropped_attempts;
-        defeats.sort_by_key(|(attempt, _, defeat)| (attempt.faults.is_empty(), defeat.is_routine()));
+        defeats.sort_compactly_by_key(|(attempt, _, defeat)| (attempt.faults.is_empty(), defeat.is_routine()));
         let mut sentences = self.describe_defeats(&defeats);
         let ended = || {
             self.failover.stalls.iter().filter_map(|stall| Some((stall, printed_span(stall.began.at, stall.ended?.at))))
@@ -79,7 +79,8 @@ impl Teller<'_> {
     /// The nodes that one sentence about this defeat covers.
     fn losers(&self, attempt: &Attempt, defeat: Defeat) -> NodeSet {
         let is_shared = |other: &Attempt| {
-            matches!(defeat, Defeat::NoQuorum(_)) || defeat == Defeat::Outvoted && other.term == attempt.term
+            matches!(defeat, Defeat::NoQuorum(_) | Defeat::Preempted)
+                || defeat == Defeat::Outvoted && other.term == attempt.term
         };
         let alike = self.failover.defeats().filter(|&(other, _, kind)| is_shared(other) && kind == defeat);
         alike.map(|(other, ..)| other.node).chain([attempt.node]).collect()
@@ -126,6 +127,9 @@ impl Teller<'_> {
                 needed,
                 in_term = self.words.in_term(attempt.term)
             ),
+            Defeat::Preempted if losers.len() > 1 => {
+                t!("failover-defeat-all-preempted", nodes = format_node_set(losers), term_word = self.words.term_word())
+            }
             Defeat::Preempted if let Some(rival) = self.failover.overtaker(attempt) => {
                 t!("failover-defeat-overtaken", node, rival, term_word = self.words.term_word())
             }

@@ -12,7 +12,7 @@ use conclave_engine::accounts::failover::{Failover, Faults, Mark};
 use conclave_engine::accounts::stall::WriteStall;
 use conclave_engine::sim::facts::StepDown;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{Event, EventId, EventKind, LossReason, Role, Simulation};
+use conclave_engine::sim::{CompactSort, Event, EventId, EventKind, LossReason, Role, Simulation};
 
 pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Vec<Section> {
     let is_latest = sim.accounts().latest_failover().is_some_and(|latest| latest.began == failover.began);
@@ -70,7 +70,7 @@ fn expand_rows(
                 earlier.steps.iter().any(|other| other.statements == step.statements && other.event == step.event)
             })
         });
-        steps.sort_by_key(|step| step.event);
+        steps.sort_compactly_by_key(|step| step.event);
         sections.push(Section { label: row.kind.label(), text: row.with_details(), steps });
     }
     let notes = if is_latest { cluster_notes(words, sim) } else { Vec::new() };

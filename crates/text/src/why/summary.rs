@@ -2,6 +2,7 @@
 
 use super::explainer::{Explainer, is_timer, message_of};
 use super::explainer::{Explanation, Step};
+use conclave_engine::sim::CompactSort;
 
 pub(super) const MAX_STATEMENTS: usize = 3;
 
@@ -15,7 +16,7 @@ impl Explanation {
     pub fn details(&self) -> Vec<Step> {
         let mut steps = self.steps.clone();
         steps.retain(|step| step.event.is_some() || !step.statements.iter().all(|text| self.summary.contains(text)));
-        steps.sort_by_key(|step| (step.event.is_none(), step.event));
+        steps.sort_compactly_by_key(|step| (step.event.is_none(), step.event));
         steps
     }
 }
@@ -27,7 +28,7 @@ pub(super) fn summarize_steps(steps: &[Step]) -> Vec<String> {
         .iter()
         .filter(|step| step.event.is_some() && (outcome.event.is_none() || step.event < outcome.event))
         .collect();
-    causes.sort_by_key(|step| step.event);
+    causes.sort_compactly_by_key(|step| step.event);
     if causes.len() > 2 {
         causes.drain(1..causes.len() - 1);
     }

@@ -83,7 +83,7 @@ fn rival_leaders(session: Session) -> Option<[ProcessId; 2]> {
         let newer = leaders.find(accepts_writes)?;
         Some([leaders.find(accepts_writes)?, newer])
     })?;
-    session.target().is_none_or(|target| rivals.contains(&target)).then_some(rivals)
+    ButtonAction::Write.target(session).is_none_or(|target| rivals.contains(&target)).then_some(rivals)
 }
 
 /// The buttons of a bar that offers writes. The button for a second leader takes the place of Pause.

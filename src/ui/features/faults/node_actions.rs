@@ -102,7 +102,11 @@ impl ButtonAction {
     /// The node that this button acts on: the selected node, or else the leader. With no node selected, Restart and
     /// Resume take over where the run is waiting for them.
     pub fn target(self, session: Session) -> Option<ProcessId> {
-        if matches!(session.selected().get_untracked(), Some(Selection::Process(process)) if process != ProcessId::Store)
+        // A node stays selected after its crash, but can't take a write.
+        let takes_writes = |process| session.with_sim(|sim| status_of(sim, process) == Some(Status::Up));
+        if let Some(Selection::Process(process)) = session.selected().get_untracked()
+            && process != ProcessId::Store
+            && (self != ButtonAction::Write || takes_writes(process))
         {
             return session.target();
         }

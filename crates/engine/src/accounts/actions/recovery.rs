@@ -1,6 +1,7 @@
 //! Follows the nodes that a repair has brought back, until they follow the leader and have its data.
 
 use super::situation::{Situation, current_leader};
+use crate::accounts::algorithms::is_on;
 use crate::accounts::failover::{Faults, Mark};
 use crate::sim::facts::{Step, StepDown};
 use crate::sim::journal::Effect;
@@ -14,6 +15,8 @@ pub struct Recovery {
     pub searching: NodeSet,
     /// Those of them that lack some of the leader's data, or that Kafka doesn't count as in sync.
     pub behind: NodeSet,
+    /// The old primaries among them that can't catch up, because they have diverged and nothing will rewind them.
+    pub stranded: NodeSet,
     /// When the last of them had found the leader.
     pub rejoined: Option<Mark>,
     /// When the last of them had caught up. `None` unless the nodes replicate writes.
@@ -66,6 +69,7 @@ impl Recovery {
         self.searching = self.searching.nodes().filter(|&node| !self.has_rejoined(sim, node, leader)).collect();
         let is_behind = |&node: &ProcessId| self.searching.contains(node) || !has_caught_up(sim, node, leader);
         self.behind = self.behind.nodes().filter(is_behind).collect();
+        self.stranded = (self.behind - self.searching) & stranded(sim);
         if (self.searching, self.behind) == before && situation.leader.is_some() {
             return;
         }
@@ -122,6 +126,11 @@ impl Recovery {
             _ => node.known_leader() == Some(leader),
         }
     }
+}
+
+fn stranded(sim: &dyn Simulation) -> NodeSet {
+    let databases = sim.replication().filter(|_| !is_on(sim, "use_pg_rewind")).map(|it| it.databases);
+    databases.into_iter().flatten().filter(|it| it.is_diverged).map(|it| it.node).collect()
 }
 
 fn has_caught_up(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bool {

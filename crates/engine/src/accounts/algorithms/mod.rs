@@ -72,6 +72,6 @@ fn setting(sim: &dyn Simulation, id: &str) -> Option<Value> {
     Some(sim.setting(process, field_by_id(sim.setting_fields(), id)?.key))
 }
 
-fn is_on(sim: &dyn Simulation, id: &str) -> bool {
+pub(super) fn is_on(sim: &dyn Simulation, id: &str) -> bool {
     setting(sim, id) == Some(Value::Bool(true))
 }

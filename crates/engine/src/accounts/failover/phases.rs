@@ -4,7 +4,7 @@ use super::activity::synchronizing_node;
 use super::{Failover, Mark, Means, Obstacle};
 use crate::accounts::Accounts;
 use crate::sim::facts::Period;
-use crate::sim::{Micros, NodeSet};
+use crate::sim::{CompactSort, Micros, NodeSet};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Phase {
@@ -103,7 +103,7 @@ impl Accounts<'_> {
         let spans = self.spans(failover, until);
         let mut times = vec![from, failover.began.at.clamp(from, until), until];
         times.extend(spans.iter().flat_map(|span| [span.from, span.until]).map(|time| time.clamp(from, until)));
-        times.sort_unstable();
+        times.sort_compactly();
         times.dedup();
         let kind_at = |time| match spans.iter().find(|span| (span.from..span.until).contains(&time)) {
             Some(span) => span.kind,

@@ -63,7 +63,7 @@ impl Inspect for Paxos {
     }
 
     fn inspect_disk(disk: &PaxosDisk, inspection: &mut Inspection) {
-        inspection.subtitle = Some(("promised", format_ballot(disk.promised)));
+        inspection.subtitle = Some(promise_subtitle(disk.promised));
         inspection.card = acceptor_rows(disk.promised, &disk.accepted);
         add_slot_strip(&disk.accepted, |slot| slot <= disk.chosen.len() as Slot, inspection);
         inspection.add_durable_row("chosen", format_values(&disk.chosen));
@@ -113,15 +113,14 @@ impl Paxos {
                     None if self.mode == Mode::SingleDecree && !self.chosen.is_empty() => {
                         Some(("learned", DisplayValue::Text(self.chosen[0].to_string())))
                     }
-                    None if self.promised == Ballot::default() => Some(("unpromised", DisplayValue::Empty)),
-                    None => Some(("promised", format_ballot(self.promised))),
+                    None => Some(promise_subtitle(self.promised)),
                 };
                 // After a failed attempt, the backoff timer starts the next election.
                 inspection.alternative_timer = Some(PaxosTimer::Backoff.number());
                 PaxosTimer::LeaderTimeout
             }
             Phase::Waiting => {
-                inspection.subtitle = Some(("promised", format_ballot(self.promised)));
+                inspection.subtitle = Some(promise_subtitle(self.promised));
                 PaxosTimer::Election
             }
             Phase::Probing { replies, .. } => {
@@ -220,6 +219,14 @@ fn format_values(chosen: &[Value]) -> DisplayValue {
 
 fn format_ballot(ballot: Ballot) -> DisplayValue {
     if ballot == Ballot::default() { DisplayValue::Empty } else { DisplayValue::Term(ballot) }
+}
+
+fn promise_subtitle(promised: Ballot) -> (&'static str, DisplayValue) {
+    if promised == Ballot::default() {
+        ("unpromised", DisplayValue::Empty)
+    } else {
+        ("promised", format_ballot(promised))
+    }
 }
 
 /// Rows for the node inspector: the acceptor's promised ballot, and the ballot accepted in its highest log slot.

@@ -1,7 +1,7 @@
 //! Persistent state: term, vote and log (Raft figure 2), and the commit index if R-26b needs it.
 
 use super::log::{Command, Entry, Log};
-use crate::sim::{DataValue, DiskKind, ProcessId, Topology, ValidationError, WriteDigest, protocol};
+use crate::sim::{CompactSort, DataValue, DiskKind, ProcessId, Topology, ValidationError, WriteDigest, protocol};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
@@ -86,7 +86,7 @@ impl protocol::Disk for Disk {
     /// that still has them, or else filled in with each snapshot's last term.
     fn reconcile(disks: &mut Vec<(ProcessId, Disk)>) {
         let mut snapshots: Vec<(u64, u64)> = disks.iter().filter_map(|(_, disk)| disk.log.snapshot()).collect();
-        snapshots.sort_unstable();
+        snapshots.sort_compactly();
         let mut prefix: Vec<Entry> = Vec::new();
         for (index, term) in snapshots {
             let len = index as usize;

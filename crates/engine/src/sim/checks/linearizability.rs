@@ -4,7 +4,7 @@
 //! when a response requires it (Lowe 2017). Each key is checked separately; see `ShortText::is_visible_to`.
 
 use super::client_history::{ClientHistory, RequestOutcome};
-use crate::sim::{EventId, RequestId, ShortText};
+use crate::sim::{CompactSort, EventId, RequestId, ShortText};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Limit on the search states tracked at once. Past it, the key's reads go unchecked. Reaching it takes about a dozen
@@ -32,7 +32,7 @@ pub struct LinearizabilityReport {
 pub fn check_linearizability(clients: &ClientHistory) -> LinearizabilityReport {
     let reads = clients.all().filter(|(_, request)| matches!(request.outcome, RequestOutcome::Read { found: Some(_) }));
     let mut keys: Vec<u64> = reads.map(|(_, read)| read.value).collect();
-    keys.sort_unstable();
+    keys.sort_compactly();
     keys.dedup();
     let mut report = LinearizabilityReport::default();
     for key in keys {
@@ -43,7 +43,7 @@ pub fn check_linearizability(clients: &ClientHistory) -> LinearizabilityReport {
         }
     }
     let completed_at = |stale_read: &StaleRead| clients.request(stale_read.read).and_then(|request| request.completed);
-    report.stale_reads.sort_by_key(completed_at);
+    report.stale_reads.sort_compactly_by_key(completed_at);
     report
 }
 
@@ -131,7 +131,7 @@ impl KeyHistory {
         let completions = self.ops.iter().enumerate().map(|(index, op)| (op.completed, true, index));
         let mut events: Vec<(EventId, bool, usize)> =
             invocations.chain(completions.filter(|&(event, ..)| event < EventId::MAX)).collect();
-        events.sort_unstable();
+        events.sort_compactly();
         // Collecting into a set would add a sorting routine to every visit to the web app.
         let mut states = BTreeSet::new();
         states.insert(SearchState { value: 0, last_write_at: 0, linearized: Vec::new() });

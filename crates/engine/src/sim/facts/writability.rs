@@ -2,7 +2,7 @@
 
 use super::{Facts, Period, Standing};
 use crate::sim::journal::Mark;
-use crate::sim::{CommitRule, Micros, NodeSet, ProcessId, Simulation, WritePath};
+use crate::sim::{CommitRule, CompactSort, Micros, NodeSet, ProcessId, Simulation, WritePath};
 
 /// What keeps every write from committing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -141,7 +141,7 @@ impl WriteOutage {
                 reasons.push(missing);
             }
         }
-        reasons.sort_by_key(|&missing| std::cmp::Reverse(times[missing as usize]));
+        reasons.sort_compactly_by_key(|&missing| std::cmp::Reverse(times[missing as usize]));
         reasons
     }
 }

@@ -8,8 +8,8 @@ use crate::sim::event_queue::{QueueEntry, QueueItem};
 use crate::sim::journal::Culprit;
 use crate::sim::protocol::Transport;
 use crate::sim::{
-    END_OF_TIME, EventId, EventKind, FIRST_STORE_KIND, HOUR, Kernel, LossReason, MessageId, MessageRef, Micros,
-    ProcessId, STORE_KINDS, Target,
+    CompactSort, END_OF_TIME, EventId, EventKind, FIRST_STORE_KIND, HOUR, Kernel, LossReason, MessageId, MessageRef,
+    Micros, ProcessId, STORE_KINDS, Target,
 };
 
 /// A message that has been sent, with its timing and without its payload.
@@ -348,7 +348,7 @@ impl Kernel {
         let on_link = |flight: &Flight| flight.state == state && flight.message.from == from && flight.message.to == to;
         let flights = self.flights.iter().enumerate().filter(|(_, flight)| on_link(flight));
         let mut found: Vec<(u32, u32)> = flights.map(|(index, flight)| (flight.message.nth, index as u32)).collect();
-        found.sort_by_key(|&(nth, _)| nth);
+        found.sort_compactly_by_key(|&(nth, _)| nth);
         found.into_iter().map(|(_, index)| index).collect()
     }
 }

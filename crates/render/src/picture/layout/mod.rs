@@ -20,7 +20,7 @@ pub(super) use value_rows::ValuesPlace;
 
 use super::route::Route;
 use crate::model::{Point, Rect};
-use conclave_engine::sim::{NodeSet, ProcessId};
+use conclave_engine::sim::{CompactSort, NodeSet, ProcessId};
 
 /// Above this many nodes, the picture shows names only.
 const MAX_DETAILED_NODES: usize = 9;
@@ -268,7 +268,7 @@ impl StageLayout {
         };
         if !has_regions {
             let position = |group: &[ProcessId]| if self.arrangement.is_compared { 0 } else { mean_x(group) };
-            order.sort_by_key(|&index| (position(&groups[index]), groups[index].len()));
+            order.sort_compactly_by_key(|&index| (position(&groups[index]), groups[index].len()));
         } else if groups.len() > 2 {
             // The links between regions that are not neighbors arch over the others.
             free = Rect { y: free.y + routes::ARCH_PX, h: free.h - routes::ARCH_PX, ..free };

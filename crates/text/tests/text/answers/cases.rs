@@ -2,7 +2,7 @@
 
 use super::helpers::{assert_story, earlier, story};
 use crate::failover::helpers::{play, words};
-use conclave_engine::sim::{MILLISECOND, SECOND};
+use conclave_engine::sim::{MILLISECOND, ProcessId, SECOND};
 use conclave_text::answers::{answer, earlier_accounts};
 use conclave_text::headline::Severity;
 use conclave_text::why::explain_answer;
@@ -93,9 +93,23 @@ fn lost_data_keeps_its_mark_after_the_heal() {
     assert_story(&player, &["x=1 was lost", "A confirmed write was lost"]);
     assert_eq!(answer(&words(&player), player.sim()).severity, Severity::DataLoss);
     player.advance(60 * SECOND);
-    assert_story(&player, &["healed", "until it is rewound"]);
+    assert_story(&player, &["N3 can't rejoin", "healed", "use_pg_rewind is off"]);
     assert_eq!(earlier(&player)[0], "!The scenario isolated primary N3. Data was lost.");
     assert!(earlier_accounts(&words(&player), player.sim(), 0).omits_damage);
+}
+
+#[test]
+fn a_rewound_primary_discards_its_lost_write() {
+    let cluster = "lease, nodes: 3, settings: {preset: patroni, use_pg_rewind: true}";
+    let player = play(cluster, "at: 100s, isolate: leader; at: 101s, request: x=1; at: 170s, heal: true", 220);
+    assert_story(&player, &["N3 rejoined and discarded x=1", "A client had a confirmation"]);
+}
+
+#[test]
+fn a_crashed_acceptor_shows_no_promise_that_it_never_made() {
+    let player = play("paxos, settings: {preset: single_decree}", "at: 1s, crash: 3", 2);
+    assert_eq!(player.sim().inspect(ProcessId::Node(3)).subtitle.unwrap().0, "unpromised");
+    assert_story(&player, &["crashed N3", "A majority was still connected"]);
 }
 
 #[test]

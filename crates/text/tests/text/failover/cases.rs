@@ -162,7 +162,7 @@ fn the_higher_id_prevails_after_a_heal() {
     }
     assert_tells(
         &play("bully", "at: 5s, crash: 5; at: 9s, restart: 5", 12),
-        &["restarted N5", "N5 challenged it", "highest ID"],
+        &["restarted N5", "N5 sought the leadership", "highest ID"],
     );
 }
 

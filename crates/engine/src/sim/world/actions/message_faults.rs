@@ -5,7 +5,9 @@ use crate::sim::journal::Effect;
 use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
 use crate::sim::world::World;
-use crate::sim::{END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Reason, Simulation};
+use crate::sim::{
+    CompactSort, END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Reason, Simulation,
+};
 
 const NO_SUCH_MESSAGE: Reason = Reason("no_such_message");
 
@@ -97,7 +99,7 @@ impl<P: Protocol> World<P> {
             (flight.message.nth, index, flight.arrives_at.saturating_add(delay))
         };
         let mut delayed: Vec<(u32, u32, Micros)> = flights.into_iter().map(new_arrival).collect();
-        delayed.sort_by_key(|&(nth, ..)| nth);
+        delayed.sort_compactly_by_key(|&(nth, ..)| nth);
         delayed.into_iter().for_each(|(_, index, at)| self.move_arrival(index, at));
     }
 

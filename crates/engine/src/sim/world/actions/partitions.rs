@@ -5,7 +5,7 @@ use super::{ActionResult, NO_SUCH_TARGET};
 use crate::sim::journal::Effect;
 use crate::sim::protocol::Protocol;
 use crate::sim::world::World;
-use crate::sim::{ProcessId, Reason, Target};
+use crate::sim::{CompactSort, ProcessId, Reason, Target};
 
 const ALL_ON_ONE_SIDE: Reason = Reason("all_on_one_side");
 
@@ -86,7 +86,7 @@ impl<P: Protocol> World<P> {
             }
         }
         for side in &mut sides {
-            side.sort_unstable();
+            side.sort_compactly();
         }
         self.kernel.network.groups = sides;
         Ok(())
