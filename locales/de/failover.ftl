@@ -22,6 +22,7 @@ failover-label-setbacks = Was scheiterte
 failover-label-win = Wer gewann
 failover-label-missing = Was fehlt
 failover-label-cost = Was es kostete
+failover-label-impact = Weitere Kosten
 failover-label-phases = Wo die Zeit blieb
 account-label-action = Was getan wurde
 account-label-result = Was daraus wurde

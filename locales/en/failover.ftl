@@ -22,6 +22,7 @@ failover-label-setbacks = What failed
 failover-label-win = Who won
 failover-label-missing = What is missing
 failover-label-cost = What it cost
+failover-label-impact = Further cost
 failover-label-phases = Where the time went
 account-label-action = What was done
 account-label-result = What came of it

@@ -107,7 +107,7 @@ fn a_promotion_names_the_replaced_primary_and_the_span_of_its_lost_writes() {
         &text,
         &[
             "N3 acknowledged background writes for 67.9 s that never reached N1",
-            "N2 was promoted. No other replica competed.",
+            "N2 was promoted. No other replica competed; N3 wasn't asked",
         ],
     );
 }

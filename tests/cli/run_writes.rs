@@ -154,7 +154,7 @@ fn a_request_that_the_app_gave_up_on_counts_even_if_it_was_applied_twice() {
     let costs = ["true", "false"].map(|ids| {
         let report =
             text(&format!("{{{KAFKA}, app: {{request_ids: {ids}}}, until: 30s, script: [{{at: 10s, crash: 3}}]}}"));
-        row(&report, "What it cost").unwrap().split_once("gave up on").unwrap().1.to_owned()
+        report.lines().find_map(|line| line.split_once(", and gave up on")).unwrap().1.to_owned()
     });
     assert_eq!(costs[0], costs[1]);
 }
@@ -216,7 +216,7 @@ fn an_invoice_that_waits_behind_a_backlog_is_late_because_of_the_failover() {
         script: [{at: 5s, crash: 3}, {at: 9228ms, pause: 1}, {at: 14s, restart: 3}]}",
     );
     let total = row(&report, "Late invoices").unwrap();
-    assert!(row(&report, "What it cost").unwrap().contains(&format!("{total} invoices were late.")), "{report}");
+    assert!(row(&report, "Further cost").unwrap().contains(&format!("{total} invoices were late.")), "{report}");
 }
 
 #[test]

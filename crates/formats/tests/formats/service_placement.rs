@@ -104,7 +104,7 @@ fn headline_and_report_say_why_a_replica_won_or_none_can() {
             PATRONI,
             "3: { lag: 350000 }, 4: { lag: 117000 }",
             crash,
-            "227.5 kB more of the write-ahead log (WAL) than N3. N2 had more data but didn't answer.",
+            "227.5 kB more of the write-ahead log (WAL) than N3; N2 had more data but didn't answer.",
         ),
         (PATRONI, "4: { failover_priority: 2 }", crash, "as N3, and a higher failover_priority."),
         (

@@ -18,14 +18,15 @@ impl Teller<'_> {
         };
         let slowdowns = self.name_later_faults(&self.untold(&win.slowed_by));
         let wait = slowdowns.map(|faults| t!("failover-result-of", faults, clause = t!("failover-slow-takeover")));
-        // A better replica that was passed over qualifies any comparison, so it comes first.
-        let passed_over =
-            self.sim.accounts().cost(self.failover).promotion.and_then(|promotion| promotion.passed_over());
-        let sentences = match passed_over {
+        let choice = self.describe_choice(win);
+        let promotion = self.sim.accounts().cost(self.failover).promotion;
+        // A better replica that was passed over qualifies the comparison, so both share a sentence.
+        let sentences = match promotion.and_then(|promotion| promotion.passed_over()) {
             Some((node, reason)) => {
-                vec![t!("failover-passed-over", node, reason), self.describe_choice(win), wait.unwrap_or_default()]
+                let passed_over = t!("failover-passed-over", node, reason);
+                vec![format!("{}; {passed_over}", choice.trim_end_matches('.')), wait.unwrap_or_default()]
             }
-            None => vec![self.describe_choice(win), wait.unwrap_or_default(), self.describe_others(win)],
+            None => vec![choice, wait.unwrap_or_default(), self.describe_others(win)],
         };
         Some(Row::new(RowKind::Win, Some(win.mark), title, sentences))
     }

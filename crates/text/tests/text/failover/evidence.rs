@@ -257,7 +257,7 @@ fn an_overlap_has_the_same_length_where_it_begins_and_where_it_ends() {
 #[test]
 fn a_slow_disk_is_named_when_it_lets_a_higher_term_overtake_a_majority() {
     let player = play("raft", "at: 1s, slow_disk: 3, time: 900ms; at: 2s, crash: leader", 4);
-    assert_tells(&player, &["attempts failed", "disk latency on N3", "N3's higher term overtook N5's"]);
+    assert_tells(&player, &["attempts failed", "disk latency on N3", "N3 and N5 were each overtaken"]);
     let defeats: Vec<_> = player.sim().accounts().latest_failover().unwrap().defeats().collect();
     assert!(defeats.iter().all(|(.., defeat)| defeat.id() != "split_vote"));
     assert!(defeats.iter().any(|(attempt, ..)| attempt.node == n(3) && !attempt.faults.is_empty()));

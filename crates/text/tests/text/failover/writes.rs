@@ -2,6 +2,7 @@
 
 use super::helpers::{assert_tells, full_text, play, words};
 use conclave_engine::playback::player::Player;
+use conclave_text::failover::RowKind;
 use conclave_text::headline::{Headline, Severity, headline};
 
 const KAFKA: &str = "kafka, nodes: 3, settings: {preset: kraft, min_insync: 2}";
@@ -123,7 +124,7 @@ fn a_key_makes_a_stale_leader_harmless() {
         let cluster =
             format!("lease, nodes: 2, settings: {{preset: kubernetes}}, work: {{job: invoices, pace: 5s, {key}}}");
         let headline = story(&play(&format!("{cluster}, first_leader: 1"), "at: 7s, pause: 1; at: 31s, resume: 1", 33));
-        let cost = headline.account.unwrap().rows.pop().unwrap().with_details();
+        let cost = headline.account.unwrap().row(RowKind::Cost).unwrap().with_details();
         assert!(cost.contains(verdict), "{cost}");
         assert_eq!(headline.severity, severity, "{cost}");
     }
