@@ -32,9 +32,9 @@ answer-result-first = { $node } gewann.
 answer-result-survived = { $leader } machte weiter.
 answer-result-still-blocked = Schreiben blieb blockiert.
 answer-result-stall =
-    { $is_over ->
-        [true] Das Schreiben stockte.
-       *[false] Schreiben ist blockiert.
+    { $has_resumed ->
+        [true] Das Schreiben stockte vorübergehend.
+       *[false] Das Schreiben stockte.
     }
 answer-result-discarded =
     { $values } { $count ->
@@ -121,7 +121,7 @@ answer-may-campaign =
 answer-awaits-effect = Noch ist es offen
 answer-may-depose =
     { $is_command ->
-        [true] Der Befehl kann noch zu einem neuen Leader führen.
+        [true] Der Befehl hat womöglich noch nicht seine volle Wirkung.
        *[false] { $leader } bleibt Leader, sofern kein Timer vor der nächsten Nachricht abläuft.
     }
 answer-kept-majority = { $leader } behielt seine Mehrheit
@@ -269,6 +269,12 @@ answer-has-data =
            *[false] fehlt
         }.
     }
+answer-left-over =
+    { $nodes } { $count ->
+        [one] hat
+       *[other] haben
+    } noch { $values }, ohne Commit
+answer-until-overwritten = Ein späterer Schreibvorgang bei { $leader } ersetzt so einen Wert, indem er seinen Slot belegt.
 answer-awaits-leader = Warten auf einen Leader
 answer-nobody-to-follow = Für { $nodes } gibt es noch keinen Leader.
 answer-awaits-nodes =

@@ -637,8 +637,8 @@ stall-rows = Die Blockade, Schritt für Schritt
 stall-outcome = Commits nach { $time } wieder möglich
 stall-leader-stayed =
     { $database ->
-        [true] { $leader } blieb Primary.
-       *[false] { $leader } blieb Leader.
+        [true] Danach konnte der Primary, { $leader }, nichts committen.
+       *[false] Danach konnte der Leader, { $leader }, nichts committen.
     }
 stall-rule =
     { $kind ->

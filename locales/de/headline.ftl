@@ -200,6 +200,7 @@ writes-status =
         [true] Commits sind möglich
        *[false] Commits sind blockiert
     }: { $margin }.
+writes-status-one-side = Ein Commit gelingt nur bei { $leader }: { $margin }.
 writes-status-unreachable = { $leader } könnte committen, ist aber von der App getrennt.
 writes-status-rivals = Mehr als ein Leader bestätigt Writes: { $nodes }.
 writes-status-slow = Commits sind möglich, warten aber auf eine gestörte Platte oder Verbindung bei { $nodes }.

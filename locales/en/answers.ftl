@@ -34,9 +34,9 @@ answer-result-first = { $node } won.
 answer-result-survived = { $leader } carried on.
 answer-result-still-blocked = Writes stayed blocked.
 answer-result-stall =
-    { $is_over ->
-        [true] Writes stalled.
-       *[false] Writes are blocked.
+    { $has_resumed ->
+        [true] Writes stalled, then resumed.
+       *[false] Writes stalled.
     }
 answer-result-discarded =
     { $values } { $count ->
@@ -123,7 +123,7 @@ answer-may-campaign =
 answer-awaits-effect = Too early to tell
 answer-may-depose =
     { $is_command ->
-        [true] The command may still change the leader.
+        [true] The command may not have had its full effect yet.
        *[false] { $leader } stays the leader unless a timer runs out before the next message arrives.
     }
 answer-kept-majority = { $leader } kept its majority
@@ -275,6 +275,12 @@ answer-has-data =
            *[false] is
         } missing.
     }
+answer-left-over =
+    { $nodes } still { $count ->
+        [one] holds
+       *[other] hold
+    } { $values }, uncommitted
+answer-until-overwritten = A later write to { $leader } will replace such a value by taking its slot.
 answer-awaits-leader = Waiting for a leader
 answer-nobody-to-follow = There is no leader for { $nodes } to follow yet.
 answer-awaits-nodes =

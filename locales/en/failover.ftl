@@ -637,8 +637,8 @@ stall-rows = The stall, step by step
 stall-outcome = Writes resumed after { $time }
 stall-leader-stayed =
     { $database ->
-        [true] { $leader } remained the primary.
-       *[false] { $leader } remained the leader.
+        [true] That left the primary, { $leader }, unable to commit.
+       *[false] That left the leader, { $leader }, unable to commit.
     }
 stall-rule =
     { $kind ->

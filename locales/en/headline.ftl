@@ -206,6 +206,7 @@ writes-status =
         [true] Writes can commit
        *[false] Writes are blocked
     }: { $margin }.
+writes-status-one-side = Only writes that reach { $leader } can commit: { $margin }.
 writes-status-unreachable = { $leader } could commit writes, but it is cut off from the app.
 writes-status-rivals = More than one leader confirms writes: { $nodes }.
 writes-status-slow = Writes can commit, but are held up by a degraded disk or link at { $nodes }.

@@ -18,7 +18,7 @@ test("the story, Details and screen readers answer a follower's crash", async ({
 
 test("earlier accounts fold into lines that open, and lost data keeps its mark", async ({ page }) => {
   const play = new PlayPage(page);
-  await play.open("#/play/lease?timing=patroni&n=3&t=20s");
+  await play.open("#/play/lease?timing=patroni&n=3&t=20s", { firstVisit: true });
   await play.press("c");
   await play.writeButtons.click();
   await expect(play.earlierLines).toHaveText([/You isolated primary N\d\. Primary N\d can't reach/]);
@@ -55,7 +55,8 @@ test("an action that comes before its account's code is answered when that arriv
   const play = new PlayPage(page);
   const held = [];
   await page.route(/answers[^/]*\.(wasm|ftl|css)/, (route) => held.push(route));
-  await play.open();
+  await play.open("", { firstVisit: true });
+  await play.expectLeader();
   await play.press("3");
   await play.press("k");
   await play.expectLastAction(/crashed N3/);

@@ -17,7 +17,7 @@ async function open(page, route) {
 
 test("a disabled rule can be undone, survives a reload and is named in an embed", async ({ page }) => {
   const { play, rules } = await open(page);
-  const warning = "One rule is disabled. Servers vote without checking the candidate's log";
+  const warning = "You disabled a rule, so servers vote without checking the candidate's log";
   await rules.disable("no_log_check");
   await expect(rules.disabledRules).toContainText("without checking the candidate's log");
   await expect(rules.definitionLink).toHaveAttribute("href", /rules\.html#r-5$/);
@@ -30,7 +30,7 @@ test("a disabled rule can be undone, survives a reload and is named in an embed"
 
   const [run] = /s=[^&]+/.exec(page.url());
   await play.press("Control+z");
-  await expect(play.headline).not.toContainText("One rule is disabled");
+  await expect(play.headline).not.toContainText("disabled");
   await expect(page).not.toHaveURL((url) => url.hash.includes(run));
   await play.reload();
   await play.redo();

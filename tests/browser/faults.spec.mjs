@@ -166,7 +166,7 @@ test("learners and non-members are labeled, and a non-member can replace a voter
   await play.open("#/play/raft?scenario=raft-members-join&t=1900");
   await expect(play.stage.node(4)).toHaveAccessibleName(/^N4, learner/);
   await expect(play.stage.node(5)).toHaveAccessibleName(/^N5, non-member/);
-  await expect(play.headline).toContainText("N4 is a non-voting member.");
+  await expect(play.headline).toContainText("added N4 as a learner");
   await play.stage.node(5).click();
   await play.chooseFromMore("Replace N3 with this node");
   await play.expectLastAction("Undo: changed the voting members to N1, N2 and N5");
@@ -179,5 +179,5 @@ test("the headline reports a read in the default run", async ({ page }) => {
   await play.open("");
   await play.expectLeader();
   await play.press("r");
-  await expect(play.headline).toContainText(/A read from N\d returned|rejected a client's read/);
+  await expect(play.headline).toContainText(/N\d returned no value|N\d refused the read/);
 });

@@ -53,9 +53,9 @@ test("the story names a cut link, and Heal stays while any link is cut", async (
   await play.press("l");
   await play.linkAction(/^Cut both ways/).click();
   await play.press("Escape");
-  await expect(play.explanation).toContainText("N2 is cut off from the leader.");
+  await expect(play.answerRows).toHaveText([/You cut the link/, /Waiting for N2 to time out/]);
   await play.nextChangeButton.click();
-  await expect(play.title).toHaveText("N2 is asking for votes");
+  await expect(play.answerRows.nth(1)).toContainText("N2 began to look for a new leader");
   await play.healButton.click();
   await expect(play.partitionButton).toBeVisible();
 });

@@ -232,7 +232,7 @@ test("the offline file opens from disk without a network", async ({ page, reques
   await openFromDisk(page, path);
   await appStarted(page);
   const play = new PlayPage(page);
-await expect(play.title).toHaveText("N5 took over after 344 ms");
+await expect(play.title).toHaveText("“lost” can't commit");
   await play.nextChangeButton.click();
   await expect.poll(() => play.time()).toBeGreaterThan(2000);
   await test.step("the header offers only the pages that are in the file", async () => {

@@ -9,7 +9,7 @@ test("a Zab election shows each vote, each zxid and the deciding comparison", as
   const play = new PlayPage(page);
   const { stage } = play;
   await play.open("#/play/zab?seed=1&t=150", { firstVisit: true });
-  await expect(play.headline).toContainText("The servers vote for the newest log, then the highest ID.");
+  await expect(play.headline).toContainText("The servers vote for the newest log, then the highest ID");
   await expect(stage.boxes).toHaveAccessibleName(/N5 > N4/);
   for (const viewport of ["desktop", "phone"]) {
     await showOn(page, viewport);

@@ -16,6 +16,11 @@ pub fn describe_writability(sim: &dyn Simulation) -> Option<String> {
         _ if now.can_commit() && leaders.len() > 1 => t!("writes-status-rivals", nodes = format_node_set(leaders)),
         Some(leader) => t!("writes-status-unreachable", leader),
         None if !slow.is_empty() => t!("writes-status-slow", nodes = format_node_set(slow)),
+        None if let Some(leader) =
+            now.leader.filter(|_| now.can_commit() && sim.facts().running_leaders().len() > 1) =>
+        {
+            t!("writes-status-one-side", leader, margin = describe_margin(sim, now, false))
+        }
         None => t!("writes-status", can_commit = now.can_commit(), margin = describe_margin(sim, now, false)),
     })
 }

@@ -26,7 +26,7 @@ fn duel(nodes: u8, seed: u64, values: [&str; 2]) -> Setup {
 fn story(setup: &Setup) -> Vec<String> {
     let (words, mut player) = (Words::for_scenario(&setup.scenario), Player::new(setup.recording()).expect("a run"));
     let mut titles = vec![headline(&words, player.sim()).title];
-    while let Some(next) = next_change(&words, &mut player) {
+    while let Some(next) = next_change(headline, &words, &mut player) {
         assert!(player.seek_bounded(SeekTarget::Moment(next)));
         titles.push(headline(&words, player.sim()).title);
     }

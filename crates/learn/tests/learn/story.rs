@@ -31,14 +31,15 @@ fn next_reaches_the_new_leader_and_back_retraces_the_steps() {
         let (id, (words, mut player)) = (algorithm.id(), crashed_leader(algorithm));
         let mut stops = vec![(player.moment(), headline(&words, player.sim()))];
         while player.sim().leader().is_none() {
-            let next = next_change(&words, &mut player).unwrap_or_else(|| panic!("{id} is stuck: {stops:#?}"));
+            let next =
+                next_change(headline, &words, &mut player).unwrap_or_else(|| panic!("{id} is stuck: {stops:#?}"));
             seek(&mut player, next);
             stops.push((next, headline(&words, player.sim())));
             assert!(stops.len() - 1 <= if id == "raft" { 6 } else { 16 }, "{id}: {stops:#?}");
         }
         assert!(stops.len() > 1 && stops.windows(2).all(|pair| pair[0].1 != pair[1].1), "{id}: {stops:#?}");
         for (moment, expected) in stops.iter().rev().skip(1) {
-            assert_eq!(previous_change(&words, &mut player), Some(*moment), "{id}");
+            assert_eq!(previous_change(headline, &words, &mut player), Some(*moment), "{id}");
             seek(&mut player, *moment);
             assert_eq!(headline(&words, player.sim()), *expected, "{id}");
         }
@@ -71,7 +72,7 @@ fn next_reaches_a_patroni_failover() {
     let words = Words::for_algorithm("lease");
     player.advance(21 * SECOND);
     for _ in 0..6 {
-        if let Some(next) = next_change(&words, &mut player) {
+        if let Some(next) = next_change(headline, &words, &mut player) {
             seek(&mut player, next);
         }
     }
@@ -83,14 +84,14 @@ fn steady_state_has_no_next_change_and_back_returns_to_its_start() {
     for algorithm in Algorithm::all() {
         let (id, (words, mut player)) = (algorithm.id(), crashed_leader(algorithm));
         let mut presses = 0;
-        while let Some(next) = next_change(&words, &mut player) {
+        while let Some(next) = next_change(headline, &words, &mut player) {
             seek(&mut player, next);
             presses += 1;
             assert!(presses < 30, "{id}: {:?}", headline(&words, player.sim()));
         }
         let last_change = player.moment();
         player.advance(20 * SECOND);
-        assert_eq!(previous_change(&words, &mut player), Some(last_change), "{id}");
+        assert_eq!(previous_change(headline, &words, &mut player), Some(last_change), "{id}");
     }
 }
 
@@ -98,10 +99,10 @@ fn steady_state_has_no_next_change_and_back_returns_to_its_start() {
 fn back_stops_at_the_start_of_the_run() {
     let (words, mut player) = crashed_leader(Algorithm::first());
     seek(&mut player, Moment::default());
-    assert_eq!(previous_change(&words, &mut player), None);
-    let first = next_change(&words, &mut player).expect("an election");
+    assert_eq!(previous_change(headline, &words, &mut player), None);
+    let first = next_change(headline, &words, &mut player).expect("an election");
     seek(&mut player, first);
-    assert_eq!(previous_change(&words, &mut player), Some(Moment::default()));
+    assert_eq!(previous_change(headline, &words, &mut player), Some(Moment::default()));
 }
 
 #[test]
@@ -117,8 +118,8 @@ fn searching_leaves_the_run_unchanged() {
         for at in [crash, crash - 1, crash + 10 * SECOND, crash + 11 * SECOND] {
             searched.seek(at);
             untouched.seek(at);
-            next_change(&words, &mut searched);
-            previous_change(&words, &mut searched);
+            next_change(headline, &words, &mut searched);
+            previous_change(headline, &words, &mut searched);
             assert_eq!(state(&searched), state(&untouched), "{} at {at}", algorithm.id());
         }
     }
@@ -134,7 +135,7 @@ fn stops_after_timeout(scenario: &str, at: Micros, node: u8) -> Vec<String> {
     loop {
         let Headline { title, details, .. } = headline(&words, player.sim());
         stops.push(format!("{title}. {details}"));
-        let Some(next) = next_change(&words, &mut player).filter(|_| stops.len() < 8) else { return stops };
+        let Some(next) = next_change(headline, &words, &mut player).filter(|_| stops.len() < 8) else { return stops };
         seek(&mut player, next);
     }
 }

@@ -39,7 +39,7 @@ use conclave_engine::scenarios::{Caption, Figure};
 use conclave_engine::sim::{Changes, EventId, Micros, ProcessId, Simulation};
 use conclave_formats::{FIGURE_8_OUTCOMES, Setup};
 use conclave_render::story::{Hold, default_speed};
-use conclave_text::headline::{Headline, headline};
+use conclave_text::headline::{Describe, Headline, headline};
 use conclave_text::{Words, t};
 use frame_throttle::FrameThrottle;
 use step_mode::StepMode;
@@ -63,7 +63,7 @@ pub struct OpenRun {
     is_captioned: bool,
     headline: Headline,
     /// Describes the run. Play replaces it with a function that answers each action.
-    describe: fn(&Words, &dyn Simulation) -> Headline,
+    describe: Describe,
     edits: EditHistory,
     undo_groups: UndoGroups,
     /// Screen readers have already been told about the elections and new leaders before this event.

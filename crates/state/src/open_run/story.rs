@@ -18,7 +18,7 @@ pub fn step_story(runs: &mut [&mut OpenRun], is_forward: bool) -> Option<String>
     let find = if is_forward { next_change } else { previous_change };
     // A custom algorithm may be slow or fail, so it runs only as far as the user plays it.
     let searchable = runs.iter_mut().filter(|run| run.setup.algorithm().code().is_none());
-    let changes = searchable.filter_map(|run| Some((find(&run.words(), &mut run.player)?, run)));
+    let changes = searchable.filter_map(|run| Some((find(run.describe, &run.words(), &mut run.player)?, run)));
     if let Some((moment, run)) = changes.min_by_key(|(moment, _)| moment.at.abs_diff(now)) {
         run.player.seek_bounded(SeekTarget::Moment(moment));
         run.finish_jump();

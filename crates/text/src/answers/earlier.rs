@@ -8,8 +8,8 @@ use crate::names::with_names;
 use crate::t;
 use conclave_engine::accounts::Entry;
 use conclave_engine::accounts::failover::{Failover, Mark};
-use conclave_engine::sim::CompactSort;
-use conclave_engine::sim::Simulation;
+use conclave_engine::accounts::stall::WayOut;
+use conclave_engine::sim::{CompactSort, Simulation};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FoldedAccount {
@@ -69,7 +69,9 @@ fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
     let result = match entry {
         Entry::Failover(_) if loses_data(sim, entry) => t!("answer-result-data-lost").into(),
         Entry::Failover(failover) => failover_result(words, sim, failover),
-        Entry::Stall(stall) => t!("answer-result-stall", is_over = stall.end.is_some()),
+        Entry::Stall(stall) => {
+            t!("answer-result-stall", has_resumed = stall.end.as_ref().is_some_and(|end| end.way != WayOut::Failover))
+        }
         Entry::Action(account) => Teller::new(words, sim, account, false).tell().result,
     };
     FoldedAccount {

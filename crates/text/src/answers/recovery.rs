@@ -66,6 +66,7 @@ impl Teller<'_> {
             self.learned_row(recovery),
             self.discard_row(recovery, &discarded),
             self.catch_up_row(recovery, &fetched),
+            self.leftover_row(recovery),
             self.stranded_row(recovery),
             self.recovery_wait(recovery),
         ];
@@ -140,6 +141,21 @@ impl Teller<'_> {
         // A discarded value is the news.
         let is_routine = recovery.truncation.is_some() || recovery.step_down.is_some();
         Some(Row { is_routine, ..Row::new(RowKind::Data, Some(mark), title, vec![text]) })
+    }
+
+    /// In Multi-Paxos, a node that has caught up keeps the values that it accepted for later slots.
+    fn leftover_row(&self, recovery: &Recovery) -> Option<Row> {
+        let leader = self.account.situation.leader.filter(|_| recovery.caught_up.is_some() && !self.past)?;
+        let is_left_over = |trail: &&WriteTrail| {
+            trail.committed.is_none()
+                && !trail.holders().contains(leader)
+                && !(trail.holders() & recovery.nodes).is_empty()
+        };
+        let trails: Vec<&WriteTrail> = self.sim.accounts().writes().filter(is_left_over).collect();
+        let nodes = trails.iter().map(|trail| trail.holders()).reduce(|all, holders| all | holders)?;
+        let values = format_values(&trails.iter().map(|trail| trail.value).collect::<Vec<_>>());
+        let title = t!("answer-left-over", nodes = format_node_set(nodes), count = nodes.len(), values);
+        Some(waiting_row(title, t!("answer-until-overwritten", leader)))
     }
 
     fn stranded_row(&self, recovery: &Recovery) -> Option<Row> {

@@ -29,7 +29,7 @@ pub(super) struct CostFacts {
     pub all: Vec<String>,
     /// Those that give a time. A row has at most one.
     pub timed: Vec<String>,
-    /// Those about the app or the regions, which get a row of their own if the first has no room for them.
+    /// Those that get a row of their own if the first has no room for them.
     pub impacts: Vec<String>,
 }
 
@@ -95,8 +95,10 @@ impl Teller<'_> {
             let time = format_duration(printed_span(stall.began.at, end));
             t!("failover-cost-stall", time, leader = stall.leader, margin)
         }));
-        let mut impacts = system.delays;
-        facts.extend(impacts.clone());
+        // Damage takes the first row, and would otherwise hide the outage.
+        let outage = facts.get(first_timed).filter(|_| is_alarming && system.delays.is_empty()).cloned();
+        let mut impacts: Vec<String> = outage.into_iter().chain(system.delays.clone()).collect();
+        facts.extend(system.delays);
         if facts.is_empty() {
             facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
         }

@@ -36,7 +36,7 @@ pub enum RowKind {
     Outlook,
     End,
     Cost,
-    /// What it cost the app or the regions, if the cost's own row has no room for that.
+    /// A second cost, such as the app's outage, if the first row has no room for it.
     Impact,
     /// The action that an account of its own begins with.
     Action,

@@ -70,6 +70,9 @@ impl Headline {
     }
 }
 
+/// Either [`headline`], or a function that builds on it.
+pub type Describe = fn(&Words, &dyn Simulation) -> Headline;
+
 /// The headline shown above a run.
 pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     let violation = violations::violation_headline(words, sim);

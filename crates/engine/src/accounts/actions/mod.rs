@@ -13,7 +13,7 @@ pub use watch::{Challenge, Reach, Watch};
 
 use super::Accounts;
 use super::failover::{Faults, Mark};
-use crate::sim::{Fault, LedgerEntry, Reason, RequestId};
+use crate::sim::{DISABLED_RULES_KEY, Fault, LedgerEntry, Reason, RequestId, SettingScope};
 use reader::ActionLog;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -55,6 +55,8 @@ pub enum ActionKind {
     Timing,
     /// An operator's command or a change of the members.
     Command,
+    /// It disables or enables a safety rule.
+    RuleChange,
     Request,
 }
 
@@ -70,6 +72,9 @@ impl ActionKind {
             | Fault::Partition(_) => ActionKind::Break,
             Fault::Restart(_) | Fault::Resume(..) | Fault::HealLink { .. } | Fault::Rejoin(_) | Fault::Heal => {
                 ActionKind::Repair
+            }
+            Fault::ChangeSetting(SettingScope::Protocol | SettingScope::Node(_), DISABLED_RULES_KEY, _) => {
+                ActionKind::RuleChange
             }
             _ if fault.is_client_request() => ActionKind::Request,
             _ if fault.is_admin_command() || fault.changes_members() => ActionKind::Command,

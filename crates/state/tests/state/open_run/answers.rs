@@ -3,6 +3,7 @@
 use super::{crash, play_until, raft, told};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{Fault, MILLISECOND, SECOND, ShortText, Target};
+use conclave_state::open_run::step_story;
 
 #[test]
 fn screen_readers_hear_each_row_of_an_answer_once() {
@@ -32,6 +33,19 @@ fn only_a_run_that_asks_for_answers_gets_them() {
     assert_eq!(run.headline().story_title(), "N1 carries on with 4 of 5");
     run.undo_action();
     assert_eq!(run.headline().account, None);
+}
+
+#[test]
+fn next_change_stops_where_the_answer_changes() {
+    let mut run = raft();
+    run.answer_actions();
+    run.apply_action(Fault::Write(ShortText::new("x=1").unwrap(), Target::Leader));
+    let mut titles = Vec::new();
+    while run.now() < SECOND + 200 * MILLISECOND && step_story(&mut [&mut run], true).is_some() {
+        titles.push(run.headline().story_title().to_owned());
+    }
+    assert_eq!(titles.first().unwrap(), "x=1 isn't confirmed yet");
+    assert_eq!(titles.last().unwrap(), "x=1 committed");
 }
 
 #[test]

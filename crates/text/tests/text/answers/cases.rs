@@ -71,6 +71,16 @@ fn one_value_replaces_the_other_after_a_partition() {
 }
 
 #[test]
+fn a_paxos_value_stays_until_a_later_write_takes_its_slot() {
+    let script =
+        "at: 2s, isolate: leader; at: 4s, request: x=1, to: old_leader; at: 5s, heal: true; at: 7s, request: x=2";
+    let mut player = play("paxos", script, 6);
+    assert_story(&player, &["N4 rejoined", "N4 still holds x=1, uncommitted"]);
+    player.advance(2 * SECOND);
+    assert!(earlier(&player)[1].ends_with("It was discarded."), "{:?}", earlier(&player));
+}
+
+#[test]
 fn a_write_shows_a_refusal_or_a_smaller_isr() {
     assert_story(
         &play("raft", "at: 2s, request: x=1, to: 3", 3),

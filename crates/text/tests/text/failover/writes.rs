@@ -56,7 +56,7 @@ fn a_leader_that_outlives_the_loss_of_its_majority_had_a_stall() {
         let script = "at: 2s, crash: 2; at: 4s, crash: 3; at: 10s, restart: 2";
         assert_stall(&play(&cluster, script, 5), &["crashed N2 and N3", "N1 reaches 1 of 3 voters and needs 2"]);
         let ended = play(&cluster, script, 12);
-        assert_stall(&ended, &["N1 remained the leader", "N1 reached N2 again. The scenario restarted N2."]);
+        assert_stall(&ended, &["That left the leader, N1, unable", "N1 reached N2 again. The scenario restarted N2."]);
         assert_eq!(ended.sim().accounts().current_failover(), None);
     }
 }
