@@ -56,7 +56,7 @@ test("an action that comes before its account's code is answered when that arriv
   const held = [];
   await page.route(/answers[^/]*\.(wasm|ftl|css)/, (route) => held.push(route));
   await play.open("", { firstVisit: true });
-  await play.expectLeader();
+  await expect(play.writeStatus).toContainText("Writes can commit");
   await play.press("3");
   await play.press("k");
   await play.expectLastAction(/crashed N3/);
