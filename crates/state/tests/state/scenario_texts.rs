@@ -31,7 +31,7 @@ fn a_draft_shows_only_for_its_own_run() {
 
 #[test]
 fn a_draft_recognizes_a_run_that_was_restored_from_a_link() {
-    let defaults = Algorithm::all().map(|algorithm| Setup::default_for(algorithm));
+    let defaults = Algorithm::all().map(Setup::default_for);
     let crash = UserAction { at: 1_234_567, after_steps: 1, fault: Fault::Crash(Target::Leader) };
     for setup in defaults.chain(BuiltinScenario::all().map(Setup::from_builtin)) {
         for actions in [vec![], vec![crash.clone()]] {

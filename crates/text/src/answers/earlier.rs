@@ -16,7 +16,7 @@ pub struct FoldedAccount {
     pub began: Mark,
     /// What was done, such as "You crashed leader N1."
     pub action: String,
-    /// What came of it, such as "N4 took over."
+    /// Its result, such as "N4 took over."
     pub result: String,
     /// Whether data was lost or corrupted.
     pub has_damage: bool,

@@ -92,7 +92,7 @@ fn loses_data(sim: &dyn Simulation, entry: &Entry) -> bool {
 struct Told {
     /// `None` if the state of the cluster is the better title.
     title: Option<String>,
-    /// What came of the action, as the second sentence of a folded line.
+    /// The action's result, as the second sentence of a folded line.
     result: String,
     rows: Vec<Row>,
 }

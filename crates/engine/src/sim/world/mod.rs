@@ -6,6 +6,7 @@ mod connections;
 mod crash_and_pause;
 mod database_requests;
 mod lost_write_check;
+mod record_facts;
 mod simulation_impl;
 mod step;
 mod system_host;
@@ -15,7 +16,7 @@ use super::effects::{EffectOf, Effects};
 use super::event::EventId;
 use super::event_queue::QueueItem;
 use super::faults::LinkConfig;
-use super::journal::{ACTION_READER, Reader};
+use super::journal::Reader;
 use super::kernel::Kernel;
 use super::network::message::Message;
 use super::protocol::{Disk, Protocol, ProtocolSettings, WriteId};
@@ -380,55 +381,6 @@ impl<P: Protocol> World<P> {
                 }
                 self.processes[slot].is_some()
             }
-        }
-    }
-
-    #[inline]
-    fn update_facts(&mut self) {
-        if self.kernel.history.is_enabled() {
-            let is_eventful = self.kernel.facts.needs_update(&self.kernel, self.message_kinds());
-            if is_eventful || self.kernel.facts.is_attentive() || self.kernel.tracks_transitions {
-                self.record_facts(is_eventful);
-            }
-            if is_eventful || self.kernel.facts.is_action_reader_attentive {
-                self.read_actions();
-            }
-        }
-    }
-
-    #[inline(never)]
-    fn read_actions(&mut self) {
-        let facts = &mut self.kernel.facts;
-        let new_reader = ACTION_READER.get().filter(|_| facts.step.is_action());
-        if let Some(mut reader) = facts.action_reader.take().or_else(|| new_reader.map(|new| new())) {
-            self.kernel.facts.is_action_reader_attentive = reader.read(self);
-            self.kernel.facts.action_reader = Some(reader);
-        }
-    }
-
-    /// Each part leaves the kernel for its update, because it reads the rest of the run.
-    #[inline(never)]
-    fn record_facts(&mut self, is_eventful: bool) {
-        if is_eventful {
-            let mut facts = std::mem::take(&mut self.kernel.facts);
-            facts.update(self);
-            self.kernel.facts = facts;
-        }
-        let is_watched = is_eventful || self.kernel.facts.is_attentive();
-        if is_watched && self.replicates_writes() {
-            let mut outages = std::mem::take(&mut self.kernel.facts.write_outages);
-            outages.update(self);
-            self.kernel.facts.write_outages = outages;
-        }
-        if self.kernel.tracks_transitions {
-            let mut transitions = self.kernel.facts.transitions.take().unwrap_or_default();
-            transitions.update(self);
-            self.kernel.facts.transitions = Some(transitions);
-        }
-        if let Some(new_reader) = self.new_reader.filter(|_| is_watched) {
-            let mut reader = self.kernel.facts.reader.take().unwrap_or_else(new_reader);
-            self.kernel.facts.is_reader_attentive = reader.read(self);
-            self.kernel.facts.reader = Some(reader);
         }
     }
 

@@ -1,6 +1,6 @@
 //! Reads the story of a run as Play shows it.
 
-use crate::failover::helpers::words;
+use crate::failover::helpers::{assert_in_order, words};
 use conclave_engine::playback::player::Player;
 use conclave_text::answers::{answer, earlier_accounts};
 use conclave_text::failover::Row;
@@ -38,12 +38,7 @@ pub fn earlier(player: &Player) -> Vec<String> {
 #[track_caller]
 pub fn assert_story(player: &Player, parts: &[&str]) {
     assert_short(player);
-    let text = story(player);
-    let mut rest = text.as_str();
-    for part in parts {
-        let Some((_, after)) = rest.split_once(part) else { panic!("no \"{part}\" in its place in:\n{text}") };
-        rest = after;
-    }
+    assert_in_order(&story(player), parts);
 }
 
 /// A row is a title and one sentence, with at most one time.

@@ -52,8 +52,12 @@ pub fn full_text(account: &Account) -> String {
 #[track_caller]
 pub fn assert_tells(player: &Player, parts: &[&str]) {
     assert_well_formed(player);
-    let text = full_text(&latest(player));
-    let mut rest = text.as_str();
+    assert_in_order(&full_text(&latest(player)), parts);
+}
+
+#[track_caller]
+pub fn assert_in_order(text: &str, parts: &[&str]) {
+    let mut rest = text;
     for part in parts {
         let Some((_, after)) = rest.split_once(part) else { panic!("no \"{part}\" in its place in:\n{text}") };
         rest = after;
