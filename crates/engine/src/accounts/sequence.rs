@@ -97,6 +97,9 @@ impl<'a> Accounts<'a> {
         };
         entries.extend(latest.into_iter().zip(outages).filter(is_told).map(|(mark, outage)| ((mark, true), outage)));
         entries.sort_compactly_by_key(|&(order, _)| order);
+        if let Some((_, Entry::Action(latest))) = entries.last_mut() {
+            self.revise_margin(latest);
+        }
         entries.into_iter().map(|(_, entry)| entry).collect()
     }
 }

@@ -104,6 +104,16 @@ impl<'a> Accounts<'a> {
         self.sim.history().actions.len() > self.action_log().map_or(0, |log| log.action_count)
     }
 
+    /// The margin of the latest account is the current one, because a node may have been rejoining during its fault.
+    pub(super) fn revise_margin(self, account: &mut Arc<ActionAccount>) {
+        if matches!(account.effect, Effect::Survived(_)) {
+            let situation = Situation::of(self.sim);
+            if situation.leader == account.situation.leader && situation != account.situation {
+                Arc::make_mut(account).situation = situation;
+            }
+        }
+    }
+
     /// An account for every action in order, including those that a failover or a stall explains.
     pub(super) fn actions(self) -> &'a [Arc<ActionAccount>] {
         self.action_log().map_or(&[], |log| &log.accounts)

@@ -29,6 +29,12 @@ fn a_crashed_follower_leaves_a_margin_by_the_algorithms_own_rule() {
 }
 
 #[test]
+fn a_node_that_is_still_rejoining_adds_to_the_margin() {
+    let player = play("zab", "at: 2s, crash: 1; at: 3s, restart: 1; at: 3001ms, crash: 2", 5);
+    assert_story(&player, &["N5 carries on with 4 of 5", "crashed N2", "One follower to spare"]);
+}
+
+#[test]
 fn a_cut_link_is_harmless_only_once_its_timers_have_run_out() {
     assert_story(&play("raft", "at: 2s, cut: {from: 3, to: 4}", 2), &["N2 carries on", "No link that N2 needs"]);
     let mut player = play("raft", "at: 2s, cut: {from: 2, to: 4}", 2);
