@@ -160,6 +160,7 @@ panel-badge-data-loss = Daten verloren
 ## The leader's standing, and a cluster at rest
 
 headline-replaced = { $node } hat die Führung verloren
+headline-demoting = { $node } wird herabgestuft
 headline-suspended = Die Session von { $node } ist gefährdet (Jeopardy)
 headline-paused =
     { $database ->

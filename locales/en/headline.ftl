@@ -166,6 +166,7 @@ panel-badge-data-loss = Data lost
 ## The leader's standing, and a cluster at rest
 
 headline-replaced = { $node } has lost the leadership
+headline-demoting = { $node } is being demoted
 headline-suspended = { $node }'s session is in jeopardy
 headline-paused =
     { $database ->

@@ -126,7 +126,7 @@ impl Picture {
         parts
     }
 
-    /// When the countdown last changed visibly. Drawing it for that time lets most frames skip it.
+    /// When the countdown last changed visibly. Most frames can skip it.
     pub fn countdown_step(&self, now: Micros) -> Option<Micros> {
         self.state.scene.service.countdown.map(|countdown| countdown.last_step_at(now))
     }

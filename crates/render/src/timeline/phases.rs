@@ -105,6 +105,9 @@ pub(super) fn draw_phases(
         draw_phase(scene, &played.failover, phase, list);
     }
     if let Some(label) = lingering_label(scene, &played.failover, right) {
+        // The bar's own label may have been moved to the same place.
+        let is_covered = |other: &Text| other.at.0 == label.at.0 && (other.at.1 - label.at.1).abs() < 0.8 * label.size;
+        list.shapes.retain(|shape| !matches!(shape, Shape::Text(other) if is_covered(other)));
         list.text(label);
     }
     Some((left, right))

@@ -35,7 +35,14 @@ impl Teller<'_> {
         let trail = self.sim.accounts().write(*requests.end());
         match trail {
             _ if !self.sim.elects_leader() => {
-                Told { title: None, result: String::new(), rows: vec![self.action_row(String::new())] }
+                let refused = trail.filter(|trail| trail.status(self.sim) == ClientStatus::Refused);
+                let refusal = refused.map(|trail| self.client_row(trail, Fate::Refused));
+                let result = refused.map(|_| t!("answer-result-write", fate = Fate::Refused.id())).unwrap_or_default();
+                Told {
+                    title: None,
+                    result,
+                    rows: [self.action_row(String::new())].into_iter().chain(refusal).collect(),
+                }
             }
             Some(trail) if requests.start() == requests.end() => self.tell_write(trail),
             _ => self.tell_batch(requests),

@@ -86,6 +86,10 @@ fn vacancy_title(sim: &dyn Simulation, failover: Option<&Failover>) -> String {
     let database = sim.replication().is_some();
     let obstacle = failover.and_then(Failover::current_stall).map(|stall| stall.obstacle);
     let crashed = failover.filter(|it| it.cause.problem == Problem::Crashed).and_then(|it| it.previous);
+    // A database keeps confirming writes until its agent has stopped it.
+    if let Some(node) = sim.facts().confirming_leaders().nodes().find(|&node| database && !sim.node(node).is_leader()) {
+        return t!("headline-demoting", node);
+    }
     match (obstacle, crashed.filter(|&leader| sim.node(leader).is_down())) {
         (Some(Obstacle::NoQuorum { .. } | Obstacle::NoJointQuorum | Obstacle::NoValidQuorum), _) => {
             t!("headline-no-quorum").into()

@@ -188,7 +188,8 @@ impl StageSignals {
         let step = picture.countdown_step(frame.painter.now);
         if step != frame.countdown_step {
             frame.countdown_step = step;
-            self.countdown.set_if_changed(step.map(|at| render_marks(&picture.countdown(at))).unwrap_or_default());
+            let marks = step.map(|_| render_marks(&picture.countdown(frame.painter.now)));
+            self.countdown.set_if_changed(marks.unwrap_or_default());
         }
         frame.painter.paint(picture);
         self.message_name.set_if_changed(frame.painter.named_message(picture));

@@ -1,7 +1,7 @@
 //! What the story says about particular actions.
 
 use super::helpers::{assert_story, earlier, story};
-use crate::failover::helpers::{play, words};
+use crate::failover::helpers::{play, step_until, words};
 use conclave_engine::sim::{MILLISECOND, ProcessId, SECOND};
 use conclave_text::answers::{answer, earlier_accounts};
 use conclave_text::headline::Severity;
@@ -126,6 +126,20 @@ fn a_crashed_acceptor_shows_no_promise_that_it_never_made() {
     let player = play("paxos, settings: {preset: single_decree}", "at: 1s, crash: 3", 2);
     assert_eq!(player.sim().inspect(ProcessId::Node(3)).subtitle.unwrap().0, "unpromised");
     assert_story(&player, &["crashed N3", "A majority was still connected"]);
+}
+
+#[test]
+fn a_proposal_after_the_decision_is_refused() {
+    let script = "at: 1s, request: apple, to: 1; at: 2s, request: pear, to: 2";
+    assert_story(&play("paxos, settings: {preset: single_decree}", script, 3), &["pear", "an error from N2", "chosen"]);
+}
+
+#[test]
+fn a_primary_that_still_confirms_writes_is_not_called_absent() {
+    let mut player = play(PATRONI, "at: 100s, isolate: leader", 101);
+    step_until(&mut player, |sim| sim.leader().is_none());
+    assert!(player.sim().facts().writability().unwrap().can_commit());
+    assert_story(&player, &["N3 is being demoted"]);
 }
 
 #[test]
