@@ -333,7 +333,11 @@ url-newer-engine = Dieser Link wurde mit einer neueren Simulations-Engine erstel
 url-history-mismatch = Die Wiedergabe stimmt nicht mit dem im Link gespeicherten Verlauf überein.
 url-diverges-at-start = Der Lauf weicht von Anfang an vom Original ab.
 url-diverges-at = Der Lauf weicht ab { $ms } ms vom Original ab.
-url-may-differ = Der Lauf kann vom Original abweichen.
+url-retired-settings =
+    { $count ->
+        [one] Die Einstellung { $names } gibt es nicht mehr. Sie wurde ignoriert.
+       *[other] Die Einstellungen { $names } gibt es nicht mehr. Sie wurden ignoriert.
+    }
 url-first-of-two = Dieser Link vergleicht zwei Läufe. Hier siehst du nur den ersten, auf der Seite „Vergleichen“ beide.
 url-not-a-comparison = Dieser Link enthält nur einen Lauf, ein Vergleich braucht aber zwei. Öffne ihn auf der Seite „Spielen“.
 

@@ -83,7 +83,6 @@ raft-setting-snapshot_every-hint = Anzahl committeter Einträge, nach der ein Se
 raft-setting-snapshot_time-hint = Wie lange ein zurückgefallener Server braucht, um einen Snapshot des Leaders zu installieren.
 raft-setting-trailing_entries-hint = Wie viele Einträge ein Server im Log behält, obwohl ein Snapshot sie abdeckt. Ein Follower, der nicht weiter zurückliegt, holt ohne Snapshot auf.
 raft-setting-wait_for_install-hint = Ein Server startet erst dann eine Wahl, wenn er den Snapshot fertig installiert hat.
-raft-setting-etcd_edge_cases-hint = Behandelt seltene Fälle wie etcd/raft und raft-rs. Zum Beispiel wird ein verlorenes TimeoutNow nicht erneut gesendet, und Antworten von Nichtmitgliedern werden ignoriert.
 raft-setting-heartbeat_timeout-hint = Wie in hashicorp/raft prüft ein Follower in zufälligen Abständen, ob der Leader so lange geschwiegen hat. Den Election-Timeout nutzen dann nur Kandidaten. 0 schaltet das ab.
 raft-setting-leader_lease_timeout-hint = Ein Leader tritt zurück, sobald er so lange von keinem Quorum gehört hat, mit oder ohne CheckQuorum. 0 schaltet das ab.
 raft-setting-learner_first-hint = Ein hinzugefügter Server tritt als Learner bei. Der Leader gibt ihm das Stimmrecht, sobald er aufgeholt hat.

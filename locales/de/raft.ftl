@@ -278,7 +278,6 @@ raft-setting-refused_by_quorum_steps_back = Verlorene Wahlen aufgeben
 raft-setting-write_before_asking = Stimme vor RequestVote persistieren
 raft-setting-tell_commits_at_once = Commits sofort melden
 raft-setting-etcd_rules = Verhalten von etcd/raft
-raft-setting-etcd_edge_cases = Sonderfälle von etcd/raft
 raft-setting-heartbeat_timeout = Heartbeat-Timeout
 raft-setting-leader_lease_timeout = Leader-Lease-Timeout
 raft-setting-learner_first = Neue Mitglieder zuerst als Learner

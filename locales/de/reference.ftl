@@ -148,19 +148,15 @@ lease-setting-retry_timeout-hint = So lange wiederholt der Primary eine Verläng
 lease-setting-maximum_lag_on_failover-hint = Ein Replikat, das mehr als so viele Bytes zurückliegt, wird nicht Primary; 0 erlaubt gar keinen Lag. Solange hier Patronis Standardwert 1048576 steht, gilt stattdessen maximum_lag.
 lease-setting-session_ttl-hint = Der Inhaber verlängert nach der Hälfte dieser Zeit und gibt nach der ganzen auf. Der Dienst wartet doppelt so lange. Bei 0 gelten Lease-Dauer, Renew-Deadline und Retry-Intervall.
 lease-setting-lock_retry_time-hint = Nach dieser Zeit versucht es ein Kandidat erneut, den das Lock-Delay blockiert hat. Bei 0 wartet er bis zur nächsten Abfrage.
-lease-setting-compare_wal-hint = Vor der Übernahme fragt ein Replikat die anderen nach ihrem Lag und lässt einem aktuelleren den Vortritt. Patronis Modi und Prioritäten setzen das voraus.
+lease-setting-compare_wal-hint = Jeder Knoten ist ein Patroni-Agent mit einer Datenbank. Bevor ein Replikat die Lease übernimmt, fragt es die anderen nach ihrer WAL-Position und lässt einem weiter fortgeschrittenen den Vortritt.
 lease-setting-synchronous_mode-hint = Commits warten auf einen synchronen Standby, und kein anderes Replikat kann übernehmen.
 lease-setting-synchronous_mode_strict-hint = Im synchronen Modus blockieren Commits, solange kein Replikat verbunden ist. Andernfalls läuft der Primary allein weiter.
 lease-setting-failsafe_mode-hint = Ein Primary, der den Dienst nicht erreicht, läuft weiter, solange alle Mitglieder antworten.
 lease-setting-failover_priority-hint = Von zwei Replikaten mit gleichem Lag übernimmt das mit der höheren Priorität. Eines mit Priorität 0 übernimmt nie.
 lease-setting-nofailover-hint = Der Knoten übernimmt nie.
 lease-setting-pause_in_jeopardy-hint = Während der Karenzzeit beginnt der Inhaber keine Arbeit. Nach einer erfolgreichen Verlängerung macht er weiter.
-lease-setting-track_replicas-hint = Simuliert Patronis Member-Keys, WAL-Streaming und Replikationsverbindungen, sofern WAL-Positionen verglichen werden. Andernfalls ist der Lag fest, und wal_sender_timeout und wal_rate wirken nicht.
 lease-setting-wal_sender_timeout-hint = Wie lange der Primary eine stumme Replikationsverbindung offen hält. 0 bedeutet unbegrenzt.
 lease-setting-wal_rate-hint = Wie schnell der Primary WAL schreibt und damit ein Replikat zurückfällt, das nicht streamt.
-lease-setting-track_lifecycle-hint = Simuliert, wie ein Patroni-Knoten startet, herabgestuft wird und wieder beitritt, sofern Replikate verfolgt werden. Andernfalls antwortet ein Agent schon vor dem ersten Kontakt zum Dienst, das Herabstufen braucht keine Zeit, und ein abgewichener Knoten wird immer zurückgesetzt.
-lease-setting-accept_requests-hint = Ein Patroni-Primary nimmt Schreibzugriffe von Clients an und repliziert sie, sofern Replikate verfolgt werden. Andernfalls kann nur die App schreiben.
-lease-setting-track_delays-hint = Patroni braucht Zeit, um einen Standby einzutragen, versucht es nach einem Timeout mit neuer Verbindung erneut und nimmt eine Übergabe an. Der Proxy wartet auf stumme Knoten. Andernfalls brauchen Standbys und Health Checks keine Zeit, und ein Replikat wartet auf seinen nächsten Zyklus.
 lease-setting-use_pg_rewind-hint = Ein Knoten mit abgewichener Timeline verwirft sein überzähliges WAL, damit er dem neuen Primary folgen kann.
 
 ## Who can be elected, and the outcomes of Figure 8

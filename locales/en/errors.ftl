@@ -333,7 +333,11 @@ url-newer-engine = This link was created with a newer simulation engine (revisio
 url-history-mismatch = The replay does not match the history recorded in this link.
 url-diverges-at-start = The run diverges from the original at the very beginning.
 url-diverges-at = The run diverges from the original at { $ms } ms.
-url-may-differ = The run may differ from the original.
+url-retired-settings =
+    { $count ->
+        [one] The setting { $names } no longer exists and was ignored.
+       *[other] The settings { $names } no longer exist and were ignored.
+    }
 url-first-of-two = This link compares two runs, and only the first is shown here. Open the link on the Compare page to see both runs.
 url-not-a-comparison = This link contains a single run, but a comparison needs two. Open the link on the Play page instead.
 

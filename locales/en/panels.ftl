@@ -85,7 +85,6 @@ raft-setting-snapshot_every-hint = The number of entries that a server commits b
 raft-setting-snapshot_time-hint = How long a lagging server takes to install a snapshot from the leader.
 raft-setting-trailing_entries-hint = How many entries a server keeps in its log after a snapshot covers them. A follower that is no further behind catches up without a snapshot.
 raft-setting-wait_for_install-hint = A server doesn't start an election until it has finished installing a snapshot.
-raft-setting-etcd_edge_cases-hint = Handles rare cases as etcd/raft and raft-rs do. For example, a lost TimeoutNow is not resent, and replies from non-members are ignored.
 raft-setting-heartbeat_timeout-hint = As in hashicorp/raft, a follower checks at random intervals whether the leader has been silent for this long. Only candidates then use the election timeout. 0 turns this off.
 raft-setting-leader_lease_timeout-hint = A leader steps down once it has heard from no quorum for this long, with or without CheckQuorum. 0 turns this off.
 raft-setting-learner_first-hint = An added server joins as a learner. The leader makes it a voter once it has caught up.

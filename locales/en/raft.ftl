@@ -278,7 +278,6 @@ raft-setting-refused_by_quorum_steps_back = Concede lost elections
 raft-setting-write_before_asking = Persist vote before RequestVote
 raft-setting-tell_commits_at_once = Broadcast commits immediately
 raft-setting-etcd_rules = etcd/raft library behavior
-raft-setting-etcd_edge_cases = etcd/raft edge cases
 raft-setting-heartbeat_timeout = Heartbeat timeout
 raft-setting-leader_lease_timeout = Leader lease timeout
 raft-setting-learner_first = Add voters as learners first

@@ -148,19 +148,15 @@ lease-setting-retry_timeout-hint = How long the primary retries a renewal before
 lease-setting-maximum_lag_on_failover-hint = A replica that lags by more than this many bytes isn't promoted, and 0 allows no lag. While this has Patroni's default of 1048576, maximum_lag applies instead.
 lease-setting-session_ttl-hint = The holder renews after half of this time and gives up after all of it. The service waits twice as long. Set to 0 to use the lease duration, renew deadline and retry period.
 lease-setting-lock_retry_time-hint = How soon a candidate tries again after the lock delay has blocked it. Set to 0 to wait for the next poll.
-lease-setting-compare_wal-hint = Before it acquires the lease, a replica asks the others for their lag and yields to one that is ahead. Patroni's modes and priorities need this.
+lease-setting-compare_wal-hint = Each node is a Patroni agent with a database. Before it acquires the lease, a replica asks the others for their WAL position and yields to one that is ahead.
 lease-setting-synchronous_mode-hint = Commits wait for one synchronous standby, and no other replica can be promoted.
 lease-setting-synchronous_mode_strict-hint = In synchronous mode, commits block while no replica is streaming. When this is off, the primary continues alone.
 lease-setting-failsafe_mode-hint = A primary that can't reach the service keeps running as long as every member answers it.
 lease-setting-failover_priority-hint = Of two replicas with the same lag, the one with the higher priority is promoted. A replica with priority 0 never is.
 lease-setting-nofailover-hint = The node is never promoted.
 lease-setting-pause_in_jeopardy-hint = A holder starts no work during its grace period, and continues once a renewal succeeds.
-lease-setting-track_replicas-hint = Simulates Patroni's member keys, WAL streaming and replication connections, if compare_wal is on. When this is off, lags are fixed, and wal_sender_timeout and wal_rate have no effect.
 lease-setting-wal_sender_timeout-hint = How long the primary keeps a silent replication connection open. Set to 0 for no limit.
 lease-setting-wal_rate-hint = How fast the primary writes WAL, and so how fast a replica falls behind while it isn't streaming.
-lease-setting-track_lifecycle-hint = Simulates how a Patroni node starts, is demoted and rejoins, if track_replicas is in effect. When this is off, an agent answers before it has reached the service, demotion is instant, and a diverged node is always rewound.
-lease-setting-accept_requests-hint = A Patroni primary accepts and replicates a client's write, if track_replicas is in effect. When this is off, only the app can write.
-lease-setting-track_delays-hint = Patroni takes time to record a standby, retries and reconnects after a timeout, and accepts a transfer. Its proxy waits for silent nodes. When this is off, standbys and health checks take no time, and a replica waits for its next cycle.
 lease-setting-use_pg_rewind-hint = A node whose timeline has diverged discards its extra WAL, so that it can follow the new primary.
 
 ## Who can be elected, and the outcomes of Figure 8

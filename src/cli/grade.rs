@@ -1,8 +1,9 @@
 //! `conclave-cli grade`: grades the answers to an exercise and prints one CSV row per answer.
 
 use crate::builtin::{self, not_found};
-use crate::input::{FileError, read_text, read_up_to};
+use crate::input::{FileError, format_warning, read_text, read_up_to};
 use crate::output::{Output, print_stderr, report_errors};
+use conclave_formats::document::retired_notice_in;
 use conclave_learn::exercise::parse_exercise;
 use conclave_learn::gradebook::{
     Assignment, Counting, ExerciseLink, Fit, GradedAnswer, Library, MAX_FILE_BYTES, NameColumns, Sheet, SheetReader,
@@ -106,6 +107,9 @@ fn load_exercise(argument: &str, library: &mut Library) -> Result<usize, Vec<Fil
         }
     }
     let text = read_text(argument).map_err(|error| fail(&error))?;
+    if let Some(notice) = retired_notice_in(&text) {
+        print_stderr(format_warning(argument, 0, &notice));
+    }
     match parse_exercise(&text) {
         Ok(exercise) => Ok(library.add(exercise)),
         Err(errors) => Err(errors.iter().map(|error| FileError::new(argument, error)).collect()),

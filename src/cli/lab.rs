@@ -1,12 +1,12 @@
 //! `conclave-cli lab`: runs an experiment on all cores and prints the measurements or their statistics.
 
 use crate::builtin::{EXPERIMENTS, not_found};
-use crate::input::{FileError, format_errors, read_bytes, read_text};
+use crate::input::{FileError, format_errors, format_warning, read_bytes, read_text};
 use crate::lab_text::format_results;
-use crate::output::{Output, report_errors};
+use crate::output::{Output, print_stderr, report_errors};
 use crate::progress::progress_bar;
 use conclave_engine::lab::{Experiment, MAX_TRIALS, Samples, TrialRunner, run_seeds};
-use conclave_formats::document::parse_experiment;
+use conclave_formats::document::{parse_experiment, retired_notice_in};
 use conclave_formats::syntax::to_json_line;
 use conclave_output::report::{LabSummaryLine, csv_header, decode_csv, parse_csv, write_csv_rows};
 use indicatif::ProgressBar;
@@ -66,6 +66,9 @@ pub fn lab(args: &LabArgs) -> ExitCode {
         Ok(experiment) => experiment,
         Err(problems) => return report_errors(&format_errors(&args.file, 0, &problems)),
     };
+    if let Some(notice) = retired_notice_in(&text) {
+        print_stderr(format_warning(&args.file, 0, &notice));
+    }
     let (first, trials) = match args.seeds {
         Some((first, last)) => (first, last - first + 1),
         None => (experiment.first_seed, args.trials.unwrap_or(experiment.trials)),

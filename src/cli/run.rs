@@ -118,6 +118,7 @@ fn print_runs(
     args: &RunArgs,
     printer: &mut Printer<impl Write>,
 ) -> io::Result<Result<(), ScenarioError>> {
+    let mut divergence = None;
     for (index, (mut recording, until)) in runs.into_iter().enumerate() {
         if args.text {
             name_builtin(&args.file, &mut recording);
@@ -133,15 +134,15 @@ fn print_runs(
                 }
                 // A replay can only be compared with the shared run if it has the same seed and end.
                 let is_as_shared = source.view.stop.is_none() && args.until.is_none() && args.seed.is_none();
-                if is_as_shared
-                    && let (Some(link), Some(simulation)) = (&source.link, simulation)
-                    && let Some(message) = link.divergence_message(index, &recording, simulation.as_ref())
-                {
-                    print_stderr(message);
+                if is_as_shared && let (Some(link), Some(simulation)) = (&source.link, simulation) {
+                    divergence = divergence.or_else(|| link.divergence_message(index, &recording, simulation.as_ref()));
                 }
             }
             Err(error) => return Ok(Err(error)),
         }
+    }
+    if let Some(notice) = source.link.as_ref().and_then(|link| link.notice(divergence)) {
+        print_stderr(notice);
     }
     Ok(Ok(()))
 }

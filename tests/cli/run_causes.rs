@@ -148,7 +148,8 @@ fn a_refusal_after_the_result_is_left_out() {
 #[test]
 fn lost_refusals_are_reported_as_lost() {
     let text = text(
-        "{algorithm: raft, nodes: 3, first_leader: 1, settings: {preset: etcd}, until: 8s, script: [
+        "{algorithm: raft, nodes: 3, first_leader: 1, settings: {preset: etcd}, until: 8s,
+          network: {transport: datagram}, script: [
           {at: 3s, cut: {from: 2, to: 1, one_way: true}}, {at: 4s, cut: {from: 3, to: 1, one_way: true}}]}",
     );
     assert_in_order(&text, &["N1 asks for pre-votes to lead in term 2. The replies from N2 and N3 will be lost.\n"]);

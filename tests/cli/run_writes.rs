@@ -121,7 +121,7 @@ fn the_cost_counts_every_double_charge() {
 #[test]
 fn duplicates_belong_to_the_stall_and_requests_are_counted_once() {
     let report = text(
-        "{algorithm: kafka, nodes: 3, settings: {preset: kafka_4}, app: true, until: 60s, script: [{at: 20100ms, crash: 3}]}",
+        "{algorithm: kafka, nodes: 3, settings: {preset: kafka_4}, app: steady, until: 60s, script: [{at: 20100ms, crash: 3}]}",
     );
     assert_in_order(
         &report,
@@ -153,7 +153,7 @@ fn extreme_retries_are_refused_with_the_limit() {
 fn a_request_that_the_app_gave_up_on_counts_even_if_it_was_applied_twice() {
     let costs = ["true", "false"].map(|ids| {
         let report =
-            text(&format!("{{{KAFKA}, app: {{request_ids: {ids}}}, until: 30s, script: [{{at: 10s, crash: 3}}]}}"));
+            text(&format!("{{{KAFKA}, app: {{preset: steady, request_ids: {ids}}}, until: 30s, script: [{{at: 10s, crash: 3}}]}}"));
         report.lines().find_map(|line| line.split_once(", and gave up on")).unwrap().1.to_owned()
     });
     assert_eq!(costs[0], costs[1]);
@@ -274,7 +274,7 @@ fn rounding_keeps_the_order_of_an_outages_parts() {
 #[test]
 fn the_wait_for_an_unanswered_attempt_is_not_time_between_attempts() {
     let scenario = "{algorithm: raft, nodes: 3, first_leader: 1, settings: {preset: etcd}, app: true, until: 12s,
-        script: [{at: 5s, crash: 3}, {at: 10s, link: {from: 1, to: 2, loss: 60%}}]}";
+        network: {transport: datagram}, script: [{at: 5s, crash: 3}, {at: 10s, link: {from: 1, to: 2, loss: 60%}}]}";
     let summary = summary(scenario, &[]);
     let retries = summary["app"]["outages"].as_array().unwrap().iter().map(|it| it["retry_us"].as_u64().unwrap());
     assert!(retries.max().unwrap() <= 250_000, "the app sends a request every 250 ms: {}", summary["app"]);

@@ -238,7 +238,6 @@ const PROTOCOL_SPECIFIC_PATHS: &[&str] = &[
     "crates/custom/src",
     "crates/engine/src/protocols",
     "crates/engine/src/scenarios/builtin",
-    "crates/engine/src/scenarios/legacy_presets.rs",
     "crates/learn/src/pseudocode/listings",
     "crates/logs/src/parse/systems",
     "crates/logs/src/parse/simulation_profiles.rs",

@@ -52,7 +52,10 @@ pub struct Setup {
 impl Setup {
     /// The scenario, preset and seed that a new user starts with for `algorithm`.
     pub fn default_for(algorithm: Algorithm) -> Setup {
-        let preset = Scenario::default_view(algorithm).preset;
+        Setup::default_with_preset(algorithm, Scenario::default_view(algorithm).preset)
+    }
+
+    pub(crate) fn default_with_preset(algorithm: Algorithm, preset: &'static str) -> Setup {
         Setup { scenario: Scenario::new(algorithm), builtin: None }.with_preset(preset).with_fastest_seed()
     }
 

@@ -3,7 +3,7 @@
 use crate::figure::Figure;
 use crate::prediction::NodeTable;
 use conclave_engine::sim::{
-    DISABLED_RULES_KEY, Field, NetworkConfig, ProcessId, Settings, Simulation, Value, field_by_id,
+    DISABLED_RULES_KEY, Field, NetworkConfig, NetworkTransport, ProcessId, Settings, Simulation, Value, field_by_id,
 };
 use conclave_formats::timeout_field;
 use conclave_render::picture::{CustomTiming, Delay};
@@ -31,11 +31,14 @@ fn node_values(sim: &dyn Simulation, field: &Field) -> Vec<Value> {
 
 /// The network settings other than the delay that affect this run.
 fn network_settings(sim: &dyn Simulation) -> impl Iterator<Item = (&'static Field, Value)> {
-    let config = sim.network().config;
+    let mut config = sim.network().config;
+    if config.is_tcp() {
+        config.transport = NetworkTransport::Tcp;
+    }
     NetworkConfig::FIELDS.iter().map(move |field| (field, config.value(field.key))).filter(move |&(field, value)| {
         match field.id {
             "latency" => false,
-            "transport" => config.tcp,
+            "transport" => config.is_tcp(),
             "tail_latency" => config.tail_probability > 0,
             _ => is_nonzero_time(value) || matches!(value, Value::Probability(1..)),
         }

@@ -4,7 +4,8 @@ use crate::exercise::exercise_from_json;
 use crate::scenes::{Scenes, scenes_from_json};
 use conclave_engine::playback::Recording;
 use conclave_formats::document::{
-    DocumentError, DocumentKind, collect_warnings, experiment_from_json, parse_document_with, scenario_from_json,
+    DocumentError, DocumentKind, collect_warnings, experiment_from_json, parse_document_with, retired_notice,
+    scenario_from_json,
 };
 use conclave_formats::syntax::parser::Json;
 
@@ -28,9 +29,10 @@ pub fn validate(text: &str) -> Result<(Document, Vec<DocumentError>), Vec<Docume
 /// # Errors
 /// Returns every error in the document, and at least one.
 pub fn validate_json(json: &Json) -> Result<(Document, Vec<DocumentError>), Vec<DocumentError>> {
+    let notices = || Vec::from_iter(retired_notice(json));
     match DocumentKind::detect(json) {
-        Some(DocumentKind::Exercise) => exercise_from_json(json).map(|_| (Document::Exercise, Vec::new())),
-        Some(DocumentKind::Experiment) => experiment_from_json(json).map(|_| (Document::Experiment, Vec::new())),
+        Some(DocumentKind::Exercise) => exercise_from_json(json).map(|_| (Document::Exercise, notices())),
+        Some(DocumentKind::Experiment) => experiment_from_json(json).map(|_| (Document::Experiment, notices())),
         Some(DocumentKind::Scenes) => Ok((Document::Scenes(Box::new(scenes_from_json(json)?)), Vec::new())),
         Some(DocumentKind::Scenario) | None => {
             let recording = scenario_from_json(json)?;

@@ -1,7 +1,7 @@
 //! Sorts the advanced settings under headings, with the changed ones first.
 
 use crate::open_run::OpenRun;
-use conclave_engine::scenarios::{Scenario, is_legacy_setting};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::{
     Field, NetworkConfig, PauseConfig, SettingScope, Settings, Simulation, StoreConfig, Value, WorkloadConfig,
     field_by_id,
@@ -223,8 +223,7 @@ impl Setting {
     }
 }
 
-/// The settings of `run`, each under one heading. `nodes` says whose protocol settings to list. A setting that only
-/// restores old results is listed only if the run has changed it.
+/// The settings of `run`, each under one heading. `nodes` says whose protocol settings to list.
 pub fn group_settings(run: &OpenRun, nodes: SettingScope) -> BTreeMap<Topic, Vec<Setting>> {
     let sim = run.sim();
     let scenario = &run.setup().scenario;
@@ -238,9 +237,6 @@ pub fn group_settings(run: &OpenRun, nodes: SettingScope) -> BTreeMap<Topic, Vec
             }
             let value = sim.setting_in(scope, field.key);
             let setting = Setting { scope, field, default: value_in(&defaults, scope, field.key).unwrap_or(value) };
-            if value == setting.default && is_legacy_setting(field.id) {
-                continue;
-            }
             let topic = if value == setting.default { setting.topic() } else { Topic::Changed };
             groups.entry(topic).or_default().push(setting);
         }

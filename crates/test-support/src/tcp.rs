@@ -5,8 +5,8 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{
-    EventKind, Fault, FlightState, LossReason, MAX_TCP_BACKLOG, MILLISECOND, MINUTE, MessageSelector, Pcg, ResumeOrder,
-    SECOND, Simulation, Status, Target, Verdict,
+    EventKind, Fault, FlightState, LossReason, MAX_TCP_BACKLOG, MILLISECOND, MINUTE, MessageSelector, NetworkTransport,
+    Pcg, ResumeOrder, SECOND, Simulation, Status, Target, Verdict,
 };
 use conclave_formats::link::ShareLink;
 use std::collections::BTreeMap;
@@ -38,7 +38,7 @@ fn random_fault(sim: &dyn Simulation, rng: &mut Pcg) -> Fault {
 pub fn check_random_run(algorithm: Algorithm, preset: &'static str, seed: u64) {
     let label = format!("{} {preset}, seed {seed}", algorithm.id());
     let mut scenario = Scenario { preset, seed, nodes: 3 + (seed % 3) as u8, ..Scenario::new(algorithm) };
-    scenario.network.tcp = true;
+    scenario.network.transport = NetworkTransport::Tcp;
     scenario.network.duplicate = 100_000;
     if seed.is_multiple_of(2) {
         scenario.network.latency.1 = scenario.network.latency.0;

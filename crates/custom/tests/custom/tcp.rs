@@ -3,7 +3,7 @@
 use crate::{load, script};
 use conclave_custom::first_failure;
 use conclave_engine::scenarios::Scenario;
-use conclave_engine::sim::{Fault, Initiator, SECOND, Target};
+use conclave_engine::sim::{Fault, Initiator, NetworkTransport, SECOND, Target};
 use conclave_test_support::{sweep, tcp};
 
 #[test]
@@ -18,7 +18,7 @@ fn random_runs_are_safe_ordered_and_repeatable() {
 fn the_backlog_of_a_partition_is_not_a_flood() {
     let tick = "node.broadcast({ type: 'Ping' }); node.setTimer('other', 10);";
     let mut scenario = Scenario { nodes: 4, ..Scenario::new(load(&script(tick, "", tick)).expect("valid code")) };
-    scenario.network.tcp = true;
+    scenario.network.transport = NetworkTransport::Tcp;
     let mut sim = scenario.open_with_history(100_000).expect("a valid scenario");
     for node in sim.topology().nodes() {
         sim.inject(Initiator::User, &Fault::Isolate(Target::Process(node)));

@@ -8,8 +8,7 @@ use super::scheduler::Scheduler;
 use crate::sim::{END_OF_TIME, EventId, Micros, Simulation};
 
 /// Version of the engine's behavior, stored in share links. Increment it whenever a fix changes how a recording plays.
-/// If a preset changes, keep the old value in `scenarios/legacy_presets.rs`.
-pub const ENGINE_REVISION: u32 = 19;
+pub const ENGINE_REVISION: u32 = 20;
 
 /// Maximum number of history digests (hashes) kept per run. At this limit, every other one is dropped and the sampling
 /// interval doubles.

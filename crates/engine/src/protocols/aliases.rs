@@ -4,7 +4,8 @@
 /// (alias, algorithm id) pairs: standard names that scenario files accept in place of the id.
 pub const ALGORITHM_ALIASES: [(&str, &str); 1] = [("kafka", "appointed")];
 
-/// (system name, protocol id) pairs: names that URLs accept in place of the id.
+/// (system name, protocol id) pairs: names that URLs accept in place of the id. A name that is also one of the
+/// protocol's presets selects it.
 pub const URL_ALIASES: [(&str, &str); 3] = [("kafka", "appointed"), ("kubernetes", "lease"), ("etcd", "raft")];
 
 /// (system name, protocol id, preset) for the systems that a preset models. Names are lowercase, without punctuation.

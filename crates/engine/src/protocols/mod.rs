@@ -8,6 +8,7 @@ pub mod kafka;
 pub mod lease;
 pub mod paxos;
 pub mod raft;
+mod retired;
 pub mod ring;
 mod rule_switches;
 pub mod zab;
@@ -18,6 +19,7 @@ pub use aliases::{
     SINGLE_DECREE_ALGORITHM, STANDBY_ALGORITHM, STANDBY_PRESET, SYSTEMS, SYSTEMS_WITHOUT_PRESET, UNSUPPORTED_SYSTEMS,
     URL_ALIASES, upstream_name,
 };
+pub use retired::RETIRED_SETTINGS;
 
 /// Abbreviations accepted in hand-written URLs, as (abbreviation, full protocol id).
 pub(crate) const SHORT_IDS: &[(&str, &str)] = &[("zk", "zookeeper")];

@@ -63,6 +63,7 @@ struct ProtocolVtable {
     message_kinds: &'static [MessageKind],
     presets: fn() -> Vec<&'static str>,
     preset_value: fn(&str, u8) -> Option<Value>,
+    preset_uses_tcp: fn(&str) -> bool,
     servers: fn(&Scenario) -> u8,
     has_tokens: fn(&Scenario) -> bool,
     is_textbook_election: fn(&Scenario) -> bool,
@@ -84,6 +85,7 @@ impl ProtocolVtable {
             message_kinds: P::Message::KINDS,
             presets: || P::Settings::PRESETS.iter().map(|&(name, _)| name).collect(),
             preset_value: |name, key| find_preset::<P::Settings>(name).map(|settings| settings.value(key)),
+            preset_uses_tcp: P::Settings::preset_uses_tcp,
             servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| settings.server_count()),
             has_tokens: |scenario| resolve_settings::<P>(scenario).is_ok_and(|settings| settings.has_fencing_tokens()),
             is_textbook_election: |scenario| {
@@ -230,6 +232,10 @@ impl Algorithm {
         self.0.vtable().and_then(|vtable| (vtable.preset_value)(preset, key))
     }
 
+    pub(super) fn preset_uses_tcp(self, preset: &str) -> bool {
+        self.0.vtable().is_some_and(|vtable| (vtable.preset_uses_tcp)(preset))
+    }
+
     pub(super) fn servers(self, scenario: &Scenario) -> u8 {
         self.0.vtable().map_or(0, |vtable| (vtable.servers)(scenario))
     }
@@ -346,7 +352,7 @@ fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, Scen
     let settings = resolve_settings::<P>(scenario)?;
     let topology = Topology { nodes: scenario.nodes, servers: settings.server_count() };
     let mut config = WorldConfig::<P>::new(scenario.nodes, scenario.seed, settings.clone());
-    config.network = scenario.network;
+    config.network = scenario.resolved_network();
     config.pauses = scenario.pauses;
     config.workload = scenario.workload;
     config.store = scenario.store;

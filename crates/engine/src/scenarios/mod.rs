@@ -9,7 +9,6 @@ mod comparison;
 mod condition;
 pub mod custom_code;
 mod figure;
-mod legacy_presets;
 mod scenario;
 mod script;
 mod script_runner;
@@ -23,7 +22,6 @@ pub use comparison::{
 };
 pub use condition::{Condition, NAMED_CONDITIONS};
 pub use figure::{Caption, Figure, FigureButton, FigureChoices, FigureOption, ScriptLine, StageLayer};
-pub use legacy_presets::{is_legacy_setting, may_differ_from_revision};
 pub use scenario::{InitialState, Scenario, ScenarioError};
 pub use script::{Entry, Trigger};
 pub(crate) use script_runner::ScriptRunner;

@@ -134,6 +134,11 @@ impl Scenario {
         Topology { nodes: self.nodes, servers: self.algorithm.servers(self) }
     }
 
+    /// The network that the run starts with, in which an unset transport follows the preset.
+    pub fn resolved_network(&self) -> NetworkConfig {
+        NetworkConfig { preset_uses_tcp: self.algorithm.preset_uses_tcp(self.preset), ..self.network }
+    }
+
     /// Whether every region that `action` targets is one of this scenario's.
     pub fn has_regions_of(&self, action: &Fault) -> bool {
         let exists = |target| !matches!(target, Target::Region(nodes) if self.labels.region_with(nodes).is_none());

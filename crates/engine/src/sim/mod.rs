@@ -77,7 +77,7 @@ pub use inspection::{
     RingPosition, ServerRank, SubtitleKind, TimerProgress, VoterStatus,
 };
 pub(crate) use kernel::Kernel;
-pub use network::delay_and_loss::{Network, NetworkConfig, links_between};
+pub use network::delay_and_loss::{Network, NetworkConfig, NetworkTransport, links_between};
 pub use network::in_flight::{Flight, FlightState, MessageCounts};
 pub use network::tcp::MAX_TCP_BACKLOG;
 pub use note::{Note, NoteKind};

@@ -127,14 +127,14 @@ pub trait ProtocolSettings: Settings {
         ElectionRequirements::new(END_OF_TIME)
     }
 
+    /// Whether the system that a preset models has been matched with `transport: tcp`, which is then its default.
+    fn preset_uses_tcp(_preset: &str) -> bool {
+        false
+    }
+
     /// How an app finds the leader. `None` if the nodes take no stream of writes.
     fn app_routing(&self) -> Option<Routing> {
         None
-    }
-
-    /// Whether the app's proxy waits for a silent node's health check to time out. Otherwise the check fails at once.
-    fn proxy_waits_for_checks(&self) -> bool {
-        false
     }
 
     /// How long a node lets a TCP connection stall before it opens a new one. `None` if it never does.

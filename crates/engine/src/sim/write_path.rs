@@ -53,7 +53,7 @@ impl<P: Protocol> WorldView<'_, P> {
 impl Kernel {
     /// Whether a message of this kind gets through in the end, however late.
     fn carries(&self, from: ProcessId, to: ProcessId, kind: u8, transport: Transport) -> bool {
-        let is_lost = if self.network.config.tcp {
+        let is_lost = if self.network.config.is_tcp() {
             self.network.is_tcp_dead(from, to)
         } else if transport == Transport::Connection {
             self.network.is_cut(from, to)

@@ -259,8 +259,7 @@ mod long {
 
     #[test]
     fn a_million_events_with_controlled_shutdowns() {
-        let settings =
-            KafkaSettings { controlled_shutdown: true, skip_fenced_followers: true, ..KafkaSettings::quick() };
+        let settings = KafkaSettings { controlled_shutdown: true, ..KafkaSettings::quick() };
         run_random_faults(3, 5, settings);
     }
 }

@@ -9,7 +9,7 @@ use conclave_engine::protocols::raft::{self, Raft};
 use conclave_engine::protocols::zab::{Zab, ZabSettings};
 use conclave_engine::protocols::zookeeper::{Process, RecipeSettings};
 use conclave_engine::sim::protocol::Protocol;
-use conclave_engine::sim::{Micros, Pcg, ProcessId, ResumeOrder, WorldConfig};
+use conclave_engine::sim::{Micros, NetworkTransport, Pcg, ProcessId, ResumeOrder, WorldConfig};
 use conclave_test_support::cluster::{TestCluster, ms};
 
 const TRIALS: u64 = 200;
@@ -32,7 +32,7 @@ fn print_row(label: &str, measured: (u64, u64), durations: Vec<Micros>) -> (u64,
 fn configure_test_machine<P: Protocol>(config: &mut WorldConfig<P>, seed: u64) {
     config.seed = seed;
     config.network.latency = (ms(2), ms(12));
-    config.network.tcp = true;
+    config.network.transport = NetworkTransport::Tcp;
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -66,7 +66,7 @@ fn raft_failover(nodes: u8, settings: &raft::Settings) -> Vec<Micros> {
         let mut servers = TestCluster::<Raft>::with_config(nodes, settings.clone(), |config| {
             config.seed = seed;
             config.network.latency = (ms(1), ms(3));
-            config.network.tcp = true;
+            config.network.transport = NetworkTransport::Tcp;
             // Members start at different times, so their ticks are out of phase.
             let mut rng = Pcg::new(seed, 99);
             let phase = |node| (ProcessId::Node(node), rng.between(1, settings.tick));

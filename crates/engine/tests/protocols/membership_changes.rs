@@ -157,7 +157,6 @@ fn raft_invariants_hold_under_membership_changes() {
         wait_for_install: true,
         trailing_entries: 2,
         etcd_rules: true,
-        etcd_edge_cases: true,
         ..with_snapshots.clone()
     };
     for (seed, settings) in [(1, paper), (2, etcd), (3, with_snapshots), (4, raft_rs)] {

@@ -18,8 +18,6 @@ fn isolated_master_steps_down_before_its_successor_is_elected() {
         let stepped_down_after = run.number("leaders.0.until_us") - isolated_at * SECOND;
         assert!((89 * SECOND..=90 * SECOND).contains(&stepped_down_after), "{script}: {stepped_down_after}");
     }
-    let settings = "preset: elasticsearch, quorum: 2, per_node_timeout: false";
-    assert!(bully(3, settings, "{ at: 5s, isolate: 3 }", 200_000).number("multi_leader_us") > 80 * SECOND);
 }
 
 /// Elasticsearch, discovery/zen/NodesFaultDetection.java: the master monitors each node with a separate `NodeFD`.
@@ -60,7 +58,6 @@ fn kafka_leader_rejects_waiting_fetches_when_its_epoch_ends() {
     assert_eq!(fenced(3, "preset: kraft", ""), 2);
     assert_eq!(fenced(5, "preset: kafka_zookeeper", ""), 4);
     assert_eq!(fenced(3, "preset: kraft", "{ at: 5s, crash: 3 },"), 1, "the last fetch of N3 was answered long ago");
-    assert_eq!(fenced(3, "preset: kraft, fence_waiting_fetches: false", ""), 0);
 }
 
 #[test]
@@ -90,5 +87,4 @@ fn zab_leader_sends_a_snapshot_if_its_disk_ends_before_its_cache_begins() {
     assert_eq!(snapshots("memory_kept: 5", "10s"), 0);
     assert_eq!(snapshots("memory_kept: 2", "10ms"), 0);
     assert_eq!(snapshots("memory_kept: 0", "10ms"), 0);
-    assert_eq!(snapshots("memory_kept: 2, durable_log_only: false", "10s"), 0);
 }

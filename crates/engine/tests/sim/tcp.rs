@@ -1,12 +1,12 @@
 //! TCP's retransmission schedule and backlog, and what closes a connection.
 
 use crate::*;
-use conclave_engine::sim::{MAX_TCP_BACKLOG, Note};
+use conclave_engine::sim::{MAX_TCP_BACKLOG, NetworkTransport, Note};
 
 /// N1 sends heartbeats, and the link back to it is cut after one second.
 fn stalled_world(heartbeat: Micros) -> World<Toy> {
     let mut world = idle_world(2, |config| {
-        config.network.tcp = true;
+        config.network.transport = NetworkTransport::Tcp;
         config.settings.connected = true;
         config.settings.heartbeat = heartbeat;
     });

@@ -6,7 +6,9 @@ use crate::Setup;
 use crate::initial_logs::log_matching_warnings;
 use crate::name_rules::{LabelError, NameChecker, Owner};
 use conclave_engine::scenarios::Scenario;
-use conclave_engine::sim::{ClusterLabels, Fault, Field, FieldKind, ProcessId, Region, SettingScope, Target};
+use conclave_engine::sim::{
+    ClusterLabels, Fault, Field, FieldKind, NetworkTransport, ProcessId, Region, SettingScope, Target,
+};
 use conclave_text::{format_duration, t};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,7 +27,14 @@ impl ClusterForm {
         let (mut scenario, mut problems) = (self.base.scenario.clone(), self.invalid_values());
         scenario.labels = self.labels(&mut problems);
         self.write_delays(&mut scenario);
-        scenario.network.tcp = self.is_checked(FormInput::Tcp);
+        if self.is_checked(FormInput::Tcp) != scenario.resolved_network().is_tcp() {
+            scenario.network.transport = NetworkTransport::Auto;
+        }
+        match (self.is_checked(FormInput::Tcp), scenario.resolved_network().is_tcp()) {
+            (true, false) => scenario.network.transport = NetworkTransport::Tcp,
+            (false, true) => scenario.network.transport = NetworkTransport::Datagram,
+            _ => {}
+        }
         self.write_timeouts(&mut scenario);
         self.write_patroni_settings(&mut scenario);
         self.write_logs(&mut scenario, &mut problems);

@@ -285,7 +285,7 @@ impl ClusterForm {
                 scenario.setting(self.field(input)?.key)
             }
             FormInput::NodeTimeout(_) => self.effective(FormInput::Timeout),
-            FormInput::Tcp => Some(Value::Bool(scenario.network.tcp)),
+            FormInput::Tcp => Some(Value::Bool(scenario.resolved_network().is_tcp())),
             FormInput::DefaultDelay => Some(Value::Range(scenario.network.latency.0, scenario.network.latency.1)),
             FormInput::LocalDelay | FormInput::RegionDelay(..) => self.effective(FormInput::DefaultDelay),
             FormInput::RoundTrip(..) => self.effective(FormInput::DefaultDelay).map(delays::double),

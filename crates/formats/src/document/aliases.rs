@@ -41,6 +41,11 @@ pub fn means(written: &str, original: &str) -> bool {
     written == original || [FIELDS, SETTINGS, SUMMARY].iter().any(|aliases| aliases.contains(&(written, original)))
 }
 
+/// Whether `written` is a name that the value `choice` of a setting had in earlier releases.
+pub(crate) fn is_former_choice(written: &str, choice: &str) -> bool {
+    (written, choice) == ("default", "datagram")
+}
+
 /// Whether a name in the input is one of `originals` or an alias for one of them.
 pub(crate) fn is_among(written: &str, originals: &[&str]) -> bool {
     originals.iter().any(|original| means(written, original))

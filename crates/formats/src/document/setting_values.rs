@@ -89,7 +89,8 @@ pub fn expect_value_of_kind(kind: FieldKind, input: &Located<'_>, errors: &mut E
                 JsonValue::Bool(false) if choices.contains(&"off") => "off".to_owned(),
                 _ => normalize_name(expect_str(input, errors)?),
             };
-            let Some(index) = choices.iter().position(|choice| normalize_name(choice) == name) else {
+            let is_named = |choice: &&str| normalize_name(choice) == name || aliases::is_former_choice(&name, choice);
+            let Some(index) = choices.iter().position(is_named) else {
                 let message = unknown_name_message(t!("error-kind-value"), &name, choices.iter().copied());
                 return errors.report(input, message);
             };

@@ -4,6 +4,7 @@ use super::error::{DocumentError, ErrorList, Located};
 use super::experiment::experiment_from_json;
 use super::kind::DocumentKind;
 use super::parse::parse_document_with;
+use super::retired_notice;
 use super::scenario::action_parser::ActionContext;
 use super::scenario::choices::{ChoiceDocuments, expand_choices, find_choices};
 use super::scenario::initial_state::path_as_written;
@@ -73,7 +74,7 @@ fn option_documents(json: &Json) -> Option<ChoiceDocuments> {
 
 /// The warnings for a scenario that was parsed from `json`, in all of its options.
 pub fn collect_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError> {
-    in_every_option(recording, json, &warnings_for_run)
+    retired_notice(json).into_iter().chain(in_every_option(recording, json, &warnings_for_run)).collect()
 }
 
 fn in_every_option(

@@ -21,6 +21,7 @@ impl ShareLink {
             selection: left.selection,
             engine_revision: left.engine_revision,
             replay_checks: replay_checks.filter(|_| are_identical && is_settled).collect(),
+            retired: left.retired,
         })
     }
 }

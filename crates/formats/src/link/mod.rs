@@ -1,7 +1,7 @@
 //! Share links: a complete run, the playback position and a digest of the history, in a few hundred characters.
 //!
-//! Links from every past version must keep replaying the same run. Omitted settings take the values that their preset
-//! had when the link was created. The files in `tests/golden` guard against changes to keys and tags.
+//! Links from every past version must open whole, and run on today's simulation. Omitted settings take their preset's
+//! current values. The files in `tests/golden` guard against changes to keys and tags.
 //!
 //! # Format
 //!
@@ -88,21 +88,25 @@ mod codec;
 mod comparison;
 mod extension;
 mod figure;
+mod replay_check;
 mod scenario;
 mod values;
 
+use crate::document::RetiredNames;
 use crate::figure_rules::check_figure;
 use crate::name_rules::check_labels;
 use crate::syntax::url_tokenizer::Url;
 use base64_checksum::{MAX_LINK_CHARS, VERSION};
 use codec::{Decoder, Encoder};
 use conclave_engine::playback::player::{Moment, Player};
-use conclave_engine::playback::{DigestSample, ENGINE_REVISION, MAX_SAMPLES, Recording, UserAction, matches_until};
+use conclave_engine::playback::{ENGINE_REVISION, Recording, UserAction};
+use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::{Scenario, may_differ_from_revision};
-use conclave_engine::sim::{END_OF_TIME, EventId, Fault, MessageId, Micros, ProcessId, Simulation};
-use conclave_text::messages::{describe_scenario_error, links};
+use conclave_engine::sim::{END_OF_TIME, Fault, MessageId, Micros, ProcessId};
+use conclave_text::messages::describe_scenario_error;
 use conclave_text::{format_number, t};
+pub use replay_check::ReplayCheck;
+use replay_check::{read_replay_check, write_replay_check};
 use values::{read_process, write_process};
 
 /// Longer input is rejected. The limit leaves room for a link of the maximum length that was percent-encoded three
@@ -133,15 +137,6 @@ pub enum SharedSelection {
     Message(MessageId),
 }
 
-/// A fingerprint of a run's history at the shared moment, used to detect a replay that diverges.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ReplayCheck {
-    pub events: EventId,
-    pub digest: u32,
-    /// Hashes of the event history at earlier points in the run, used to find where a replay diverges.
-    pub marks: Vec<DigestSample>,
-}
-
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ShareLink {
     pub shared: SharedRun,
@@ -154,6 +149,8 @@ pub struct ShareLink {
     pub engine_revision: u32,
     /// Fingerprints that detect a diverging replay: one per run, or none if the run was never played.
     pub replay_checks: Vec<ReplayCheck>,
+    /// The settings that were dropped when the link was read.
+    pub retired: RetiredNames,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
@@ -206,20 +203,6 @@ impl LinkLimitError {
     }
 }
 
-impl ReplayCheck {
-    /// Fingerprints a simulation's event history so far, so that a replay can be checked against it. `marks` holds
-    /// hashes of the history at other points in the run. Those beyond the current event are ignored.
-    pub fn new(simulation: &dyn Simulation, marks: &[DigestSample]) -> ReplayCheck {
-        let events = simulation.event_count();
-        let marks = marks.iter().filter(|mark| mark.events <= events).copied().collect();
-        ReplayCheck { events, digest: simulation.history().digest() as u32, marks }
-    }
-
-    fn matches(&self, simulation: &dyn Simulation) -> bool {
-        self.events == simulation.event_count() && self.digest == simulation.history().digest() as u32
-    }
-}
-
 impl ShareLink {
     /// A link to the player's run at its current position.
     pub fn from_player(player: &Player, selection: Option<SharedSelection>) -> ShareLink {
@@ -230,26 +213,22 @@ impl ShareLink {
             selection,
             engine_revision: ENGINE_REVISION,
             replay_checks: vec![ReplayCheck::new(player.sim(), player.digest_trail())],
+            retired: RetiredNames::default(),
         }
     }
 
     /// A link that opens `recording` at time `at`.
     pub fn from_recording(recording: Recording, at: Micros) -> ShareLink {
         let moment = Moment { at, steps: u64::MAX };
-        let (shared, engine_revision) = (SharedRun::Single(recording), ENGINE_REVISION);
-        ShareLink { shared, moment, furthest: moment, selection: None, engine_revision, replay_checks: Vec::new() }
-    }
-
-    /// A warning if `replayed`, run to the link's position, differs from the run that was shared. `index` is 0, or 1
-    /// for the right-hand run of a comparison. A link without fingerprints gets a warning if its run may differ.
-    pub fn divergence_message(&self, index: usize, recording: &Recording, replayed: &dyn Simulation) -> Option<String> {
-        if self.replay_checks.is_empty()
-            && may_differ_from_revision(&recording.scenario, replayed, self.engine_revision)
-        {
-            return Some(links::replay_may_differ(self.engine_revision, ENGINE_REVISION));
+        ShareLink {
+            shared: SharedRun::Single(recording),
+            moment,
+            furthest: moment,
+            selection: None,
+            engine_revision: ENGINE_REVISION,
+            replay_checks: Vec::new(),
+            retired: RetiredNames::default(),
         }
-        let check = self.replay_checks.get(index).filter(|check| !check.matches(replayed))?;
-        Some(links::replay_diverges(self.engine_revision, ENGINE_REVISION, matches_until(recording, &check.marks)))
     }
 
     /// Encodes the link as `1.<base64url>.<checksum>`.
@@ -369,6 +348,7 @@ fn read_link(decoder: &mut Decoder<'_>) -> Result<ShareLink, LinkError> {
     let engine_revision = decoder.read_u32();
     let link_type = decoder.read_varint_up_to((IS_PAIR | HAS_EXTENSION).into()) as u8;
     let is_pair = link_type & IS_PAIR != 0;
+    let mut retired = RetiredNames::default();
     let mut read_scenario = || {
         let algorithm = scenario::read_algorithm(decoder).ok_or_else(LinkError::undecodable)?;
         if is_pair && algorithm.code().is_some() {
@@ -379,18 +359,27 @@ fn read_link(decoder: &mut Decoder<'_>) -> Result<ShareLink, LinkError> {
         if link_type & HAS_EXTENSION != 0 {
             extension::read_extension(&mut scenario, decoder);
         }
-        Ok(scenario.with_presets_of_revision(engine_revision))
+        retired.take_from(&mut scenario);
+        Ok(scenario)
     };
-    let shared = if is_pair {
+    let mut shared = if is_pair {
         SharedRun::Pair(Box::new([read_scenario()?, read_scenario()?]), scenario::read_user_actions(decoder))
     } else {
         SharedRun::Single(Recording { scenario: read_scenario()?, actions: scenario::read_user_actions(decoder) })
     };
+    match &mut shared {
+        SharedRun::Single(run) => retired.take_from_actions(&mut run.actions, run.scenario.algorithm),
+        // A key that one side has retired may be in use on the other.
+        SharedRun::Pair(sides, actions) if sides[0].algorithm == sides[1].algorithm => {
+            retired.take_from_actions(actions, sides[0].algorithm);
+        }
+        SharedRun::Pair(..) => {}
+    }
     let moment = read_moment(Moment::default(), decoder);
     let furthest = read_moment(moment, decoder);
     let selection = read_selection(decoder);
     let replay_checks = decoder.read_list(2, read_replay_check);
-    Ok(ShareLink { shared, moment, furthest, selection, engine_revision, replay_checks })
+    Ok(ShareLink { shared, moment, furthest, selection, engine_revision, replay_checks, retired })
 }
 
 /// Writes a playback position (time and step count) as a delta from `base`. An encoded step count of 0 means after all
@@ -433,26 +422,4 @@ fn read_selection(decoder: &mut Decoder<'_>) -> Option<SharedSelection> {
         2 => Some(SharedSelection::Link(read_process(decoder), read_process(decoder))),
         _ => Some(SharedSelection::Message(actions::read_message_id(decoder))),
     }
-}
-
-fn write_replay_check(check: &ReplayCheck, encoder: &mut Encoder) {
-    encoder.write_varint(check.events);
-    encoder.bytes.extend_from_slice(&check.digest.to_le_bytes());
-    let mut previous = 0;
-    encoder.write_list(&check.marks, |mark, encoder| {
-        encoder.write_varint(mark.events.saturating_sub(previous));
-        encoder.write_u8(mark.digest);
-        previous = mark.events;
-    });
-}
-
-fn read_replay_check(decoder: &mut Decoder<'_>) -> ReplayCheck {
-    let events = decoder.read_varint();
-    let digest = u32::from_le_bytes([decoder.read_u8(), decoder.read_u8(), decoder.read_u8(), decoder.read_u8()]);
-    let mut previous = 0u64;
-    let marks = decoder.read_list(MAX_SAMPLES, |decoder| {
-        previous = previous.saturating_add(decoder.read_varint());
-        DigestSample { events: previous, digest: decoder.read_u8() }
-    });
-    ReplayCheck { events, digest, marks }
 }

@@ -102,9 +102,7 @@ impl Comparison {
     /// Recovers the comparison from a share link. `None` unless the link holds two runs.
     pub(crate) fn from_link(link: &ShareLink) -> Option<Comparison> {
         let [left, right] = link.scenarios() else { return None };
-        let is_asked = |question: &Question| {
-            [left, right].iter().all(|run| question.scenario(run.algorithm).forms_in_links().contains(run))
-        };
+        let is_asked = |question: &Question| [left, right].iter().all(|run| question.scenario(run.algorithm) == **run);
         if let Some(question) = Question::all().find(is_asked) {
             return Some(Comparison::for_question(question, [left.algorithm, right.algorithm]));
         }
@@ -128,7 +126,7 @@ impl Comparison {
             let candidate = Comparison { schedule: Some(schedule), ..comparison };
             [0, 1].into_iter().all(|side| {
                 let scenario = fault_time.into_iter().fold(candidate.setup(side).scenario, with_faults_at);
-                scenario.forms_in_links().contains(&link.scenarios()[side])
+                scenario == link.scenarios()[side]
             })
         });
         Some(comparison)

@@ -1,5 +1,6 @@
 //! Errors in a URL.
 
+use crate::document::RetiredNames;
 use crate::link::LinkError;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_text::t;
@@ -31,6 +32,9 @@ pub enum RouteError {
     /// The URL names the custom algorithm, but has no share link with code.
     #[error("{}", t!("url-missing-code"))]
     MissingCode,
+    /// The URL sets or varies settings that are ignored.
+    #[error("{}", .0.notice().unwrap_or_default())]
+    Retired(RetiredNames),
 }
 
 /// Maximum number of characters of an invalid value that an error message quotes, enough to recognize it.
@@ -54,7 +58,7 @@ impl RouteError {
             Self::Link(_) | Self::MissingCode | Self::IncompleteTrial | Self::NotAPair | Self::InvalidSeedRange(_) => {
                 true
             }
-            Self::UnknownPage(_) | Self::PairInEmbed | Self::LoopWithoutStop => false,
+            Self::UnknownPage(_) | Self::PairInEmbed | Self::LoopWithoutStop | Self::Retired(_) => false,
         }
     }
 

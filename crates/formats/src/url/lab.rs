@@ -1,6 +1,7 @@
 //! The route of the Lab page: an experiment, its overrides and a range of seeds. The same URL gives the same results.
 
 use super::error::{RouteError, truncate_value};
+use crate::document::RetiredNames;
 use crate::document::{CustomExperiment, aliases};
 use crate::syntax::parser::{Json, Member, Value};
 use crate::syntax::to_json_line;
@@ -79,6 +80,14 @@ impl LabRoute {
                     None => route.custom.apply_parameter(key, &parameter.value()),
                 },
             }
+        }
+        let mut retired = RetiredNames::default();
+        route.overrides.retain(|(path, _)| !retired.add_path(path));
+        if retired.add_path(&route.custom.vary) {
+            route.custom.vary = "nothing".into();
+        }
+        if retired != RetiredNames::default() {
+            errors.push(RouteError::Retired(retired));
         }
         route
     }

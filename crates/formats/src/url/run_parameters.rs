@@ -81,8 +81,10 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
         })
     };
     let algorithm = algorithm_id.map_or(first, |id| resolve("algorithm", id, first));
-    let algorithm =
-        url.parameter("alg").map_or(algorithm, |parameter| resolve("alg", &parameter.trimmed_value(), algorithm));
+    let parameter = url.parameter("alg").map(|parameter| parameter.trimmed_value());
+    let algorithm = parameter.as_ref().map_or(algorithm, |id| resolve("alg", id, algorithm));
+    let system = parameter.as_deref().or(algorithm_id).filter(|&name| name != algorithm.id());
+    let preset = algorithm.presets().into_iter().find(|&preset| Some(preset) == system);
     let requested = url.parameters.iter().find(|parameter| matches!(parameter.key.as_str(), "scene" | "scenario"));
     let requested = requested.map(|parameter| (parameter.key.as_str(), parameter.trimmed_value()));
     let requested = requested.or_else(|| Some(("scenario", bare_builtin_id.or(segment(2))?.to_owned())));
@@ -93,7 +95,11 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
         }
         found
     });
-    let mut setup = builtin.map_or_else(|| Setup::default_for(algorithm), Setup::from_builtin);
+    let mut setup = match (builtin, preset) {
+        (Some(builtin), _) => Setup::from_builtin(builtin),
+        (None, Some(preset)) => Setup::default_with_preset(algorithm, preset),
+        (None, None) => Setup::default_for(algorithm),
+    };
     for key in ["n", "timing", "seed", "job", "writes", "fencing"] {
         let Some(parameter) = url.parameter(key) else { continue };
         let value = parameter.trimmed_value();

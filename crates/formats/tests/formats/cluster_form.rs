@@ -144,12 +144,14 @@ fn a_script_follows_its_region() {
 
 #[test]
 fn tcp_can_be_turned_on_and_off() {
-    for (transport, was_tcp) in [("default", false), ("tcp", true)] {
-        let mut form = form_of(&format!("network: {{ transport: {transport} }}"));
+    for (fields, was_tcp) in
+        [("seed: 1", false), ("network: { transport: tcp }", true), ("settings: { preset: etcd }", true)]
+    {
+        let mut form = form_of(fields);
         assert_eq!(form.is_checked(FormInput::Tcp), was_tcp);
         form.set_checked(FormInput::Tcp, !was_tcp);
         let setup = form.build().expect("a valid form");
-        assert_eq!(setup.scenario.network.tcp, !was_tcp);
+        assert_eq!(setup.scenario.resolved_network().is_tcp(), !was_tcp);
         assert_round_trips(&setup.recording());
     }
 }

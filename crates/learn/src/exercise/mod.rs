@@ -3,6 +3,7 @@
 
 mod allowance;
 mod answer;
+pub(crate) mod baked_settings;
 mod deadline;
 mod disruptions;
 mod evaluator;

@@ -9,10 +9,10 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::SECOND;
 use conclave_formats::document::{
     ActionContext, BoundedInt, DocumentError, DocumentKind, DurationValue, ErrorList, ExerciseDocument, Located,
-    aliases, expect_integer, expect_list, expect_str, parse_document_with, parse_user_actions, unknown_name_message,
+    aliases, expect_integer, expect_list, expect_str, parse_document_with, parse_user_actions, retired_key, unknown_name_message,
 };
-use conclave_formats::parse_embedded_run;
 use conclave_formats::syntax::parser::{Json, Value};
+use conclave_formats::parse_embedded_run;
 use conclave_text::t;
 
 /// Minimum simulated duration of a graded run if the exercise file has no `until` field.
@@ -157,6 +157,9 @@ fn parse_allow(node: &Located<'_>, algorithm: Algorithm, errors: &mut ErrorList)
     let mut add = |node: &Located<'_>, name: &str, max: Option<u32>, errors: &mut ErrorList| {
         if let Some(name) = resolve_allowance_name(name, algorithm) {
             return allowances.push(Allowance { name, max });
+        }
+        if retired_key(algorithm, name.trim()).is_some() {
+            return;
         }
         let known: Vec<String> = allowance_names(algorithm).iter().map(|name| aliases::standard_path(name)).collect();
         let message = unknown_name_message(t!("grade-file-fault-or-setting"), name, known.iter().map(String::as_str));

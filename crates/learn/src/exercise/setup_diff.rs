@@ -1,6 +1,7 @@
 //! Compares a submission's scenario with the exercise's base scenario, ignoring the title and seed.
 
 use super::allowance::setting_name;
+use super::baked_settings::without_baked_settings;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Entry, InitialState, Scenario, Trigger};
 use conclave_engine::sim::{SettingScope, Settings, Value};
@@ -54,7 +55,7 @@ pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, S
         return Err(SetupError::InitialState);
     }
     let entries = added_entries(&base.script, &submission.script).ok_or(SetupError::Script)?;
-    let base = &with_presets_of_submission(base, submission);
+    let submission = &without_baked_settings(base, submission);
     let mut settings = Vec::new();
     if base.disabled_rule_mask() != submission.disabled_rule_mask() {
         settings.push(DISABLED_RULES_FIELD.to_owned());
@@ -65,16 +66,6 @@ pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, S
         settings.extend(changed.map(|key| setting_name(scope, key, base.algorithm)));
     }
     Ok(SetupDiff { settings, entries })
-}
-
-/// `base` with the preset values of the release in which the student worked, so that corrections to a preset don't
-/// count as the student's changes. The submission must have all of that release's values.
-fn with_presets_of_submission(base: &Scenario, submission: &Scenario) -> Scenario {
-    let is_match = |form: &Scenario| {
-        let mut former_values = form.settings[base.settings.len()..].iter();
-        former_values.all(|&(key, value)| submission.setting(key) == Some(value))
-    };
-    base.forms_in_links().into_iter().rfind(is_match).unwrap_or_else(|| base.clone())
 }
 
 fn setting_value(scenario: &Scenario, scope: SettingScope, key: u8) -> Option<Value> {

@@ -4,8 +4,9 @@
 use super::table::Cell;
 use crate::exercise::submission::{SubmissionError, parse_submission};
 use conclave_engine::playback::Recording;
+use conclave_formats::document::retired_notice_in;
 use conclave_formats::link::base64_checksum::trim_envelope;
-use conclave_formats::link::link_payload;
+use conclave_formats::link::{ShareLink, link_payload};
 use conclave_formats::url::{Url, is_invisible};
 use conclave_text::t;
 
@@ -36,6 +37,8 @@ pub(super) struct Answer {
     pub exercise: Option<ExerciseLink>,
     /// The seed that was assigned to the student.
     pub seed: Option<u64>,
+    /// The notice about retired settings, if the answer is a scenario file.
+    pub file_notice: Option<String>,
 }
 
 /// What a cell contains, from the grader's point of view.
@@ -83,6 +86,13 @@ impl Answer {
     pub fn has_actions(&self) -> bool {
         !self.run.actions.is_empty() || !self.run.scenario.script.is_empty()
     }
+
+    /// How the graded run differs from the one that the student handed in.
+    pub fn notice(&self) -> Option<String> {
+        let Some(payload) = &self.payload else { return self.file_notice.clone() };
+        let link = ShareLink::parse(payload).ok()?;
+        link.notice(link.find_divergence())
+    }
 }
 
 fn read_text(text: &str) -> Content {
@@ -91,8 +101,12 @@ fn read_text(text: &str) -> Content {
         return Content::Empty;
     }
     // A scenario comes first, because its description may contain a link.
-    let mut error = match find_scenario(text).map(parse_submission) {
-        Some(Ok(run)) => return Content::Runs(vec![Answer { run, payload: None, exercise: None, seed: None }]),
+    let file = find_scenario(text);
+    let mut error = match file.map(parse_submission) {
+        Some(Ok(run)) => {
+            let file_notice = file.and_then(retired_notice_in).map(|notice| notice.message);
+            return Content::Runs(vec![Answer { run, payload: None, exercise: None, seed: None, file_notice }]);
+        }
         Some(Err(error)) => Some(error.into()),
         None => None,
     };
@@ -215,12 +229,18 @@ fn read_link(link: &str) -> Result<Answer, AnswerError> {
     if let Some(payload) = parameter(&url, "answer").map(|payload| trim_envelope(&payload)) {
         let seed = parameter(&url, "seed").and_then(|seed| seed.parse().ok());
         let run = parse_submission(&format!("#/play?s={payload}"))?;
-        return Ok(Answer { run, payload: Some(payload), exercise, seed });
+        return Ok(Answer { run, payload: Some(payload), exercise, seed, file_notice: None });
     }
     if exercise.is_some() {
         return Err(AnswerError::ExerciseWithoutRun);
     }
-    Ok(Answer { run: parse_submission(link)?, payload: link_payload(&url), exercise: None, seed: None })
+    Ok(Answer {
+        run: parse_submission(link)?,
+        payload: link_payload(&url),
+        exercise: None,
+        seed: None,
+        file_notice: None,
+    })
 }
 
 fn parameter(url: &Url, key: &str) -> Option<String> {

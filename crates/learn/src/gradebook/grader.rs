@@ -64,6 +64,8 @@ pub enum Note {
     OtherExercise(String),
     /// The answer link contains an unknown exercise, or an altered copy of the right one.
     AlteredExercise,
+    /// The graded run differs from the one that the student handed in. Holds the explanation.
+    ChangedRun(String),
     /// The cell contains this many different runs.
     SeveralRuns(usize),
     /// The student's answer cell has no run, but another column in the row does. Holds that column's description.
@@ -88,6 +90,7 @@ impl fmt::Display for Note {
         f.write_str(&match self {
             Note::OtherExercise(title) => t!("gradebook-note-other-exercise", title),
             Note::AlteredExercise => t!("gradebook-note-altered-exercise").into(),
+            Note::ChangedRun(notice) => notice.clone(),
             Note::SeveralRuns(count) => t!("gradebook-note-several-runs", count),
             Note::RunInOtherColumn(column) => t!("gradebook-note-other-column", column),
             Note::Resubmission(number) => t!("gradebook-note-resubmission", number),
@@ -198,6 +201,7 @@ impl Grader<'_> {
             let other = other.filter(|title| *title != entry.title());
             notes.push(other.map_or(Note::AlteredExercise, |title| Note::OtherExercise(excerpt(&title))));
         }
+        notes.extend(answer.notice().map(Note::ChangedRun));
         let rivals = answers.iter().filter(|other| rank(other) == rank(answer)).count();
         notes.extend((rivals > 1).then_some(Note::SeveralRuns(rivals)));
         let verdict = self.runs.entry(exercise).or_default().first_or_insert_with(&answer.run, || {

@@ -3,6 +3,7 @@
 use super::answer::{Answer, ExerciseLink, find_exercise_link};
 use super::sheet::Sheet;
 use super::table::{excerpt, single_line};
+use crate::exercise::baked_settings::without_baked_settings;
 use crate::exercise::{Criterion, Exercise, parse_exercise};
 use conclave_engine::scenarios::Scenario;
 use conclave_formats::document::{DocumentError, first_message};
@@ -28,8 +29,8 @@ pub struct LibraryEntry {
     /// The URL fragment that opens the exercise.
     fragment: String,
     /// The parts of the exercise that affect a grade, serialized so that two exercises can be checked for equivalence.
-    /// The first is the exercise as it is. The others have the preset values of earlier releases.
-    tasks: Vec<String>,
+    /// The settings are left out.
+    task: String,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -151,18 +152,20 @@ impl LibraryEntry {
             Origin::Builtin(id) => format!("#/learn/exercises/{id}"),
             _ => format!("#/learn/exercises/own?e={}", exercise.to_url_payload()),
         };
-        let base = Scenario { title: String::new(), description: String::new(), seed: 0, ..exercise.base.clone() };
-        let to_task = |base| {
-            let (title, about, hints) = Default::default();
-            Exercise { title, about, hints, base, level: 1, par: None, solution: None, ..exercise.clone() }
-        };
-        let tasks = base.forms_in_links().into_iter().map(|base| to_task(base).to_url_payload()).collect();
-        LibraryEntry { exercise, origin, fragment, tasks }
+        let (title, description, settings) = Default::default();
+        let base = Scenario { title, description, settings, seed: 0, ..exercise.base.clone() };
+        let (title, about, hints) = Default::default();
+        let task = Exercise { title, about, hints, base, level: 1, par: None, solution: None, ..exercise.clone() };
+        LibraryEntry { exercise, origin, fragment, task: task.to_url_payload() }
     }
 
     /// Whether both exercises set the same task, even if one comes from a link that an earlier release created.
     fn has_same_task(&self, other: &LibraryEntry) -> bool {
-        self.tasks.contains(&other.tasks[0]) || other.tasks.contains(&self.tasks[0])
+        let is_copy = |original: &LibraryEntry, copy: &LibraryEntry| {
+            without_baked_settings(&original.exercise.base, &copy.exercise.base).settings
+                == original.exercise.base.settings
+        };
+        self.task == other.task && (is_copy(self, other) || is_copy(other, self))
     }
 
     pub fn title(&self) -> String {

@@ -52,7 +52,8 @@ fn link(entry: &LibraryEntry, attempt: Attempt, app_url: &str) -> Option<String>
         Attempt::TruncatedLink => {}
         Attempt::Skipped => return None,
     }
-    let mut fragment = entry.answer_fragment(&Answer { run, payload: None, exercise: None, seed: None });
+    let mut fragment =
+        entry.answer_fragment(&Answer { run, payload: None, exercise: None, seed: None, file_notice: None });
     if matches!(attempt, Attempt::TruncatedLink) {
         fragment.truncate(fragment.len() - 9);
     }

@@ -17,6 +17,8 @@ pub(super) enum Requirement {
     Is(&'static str, &'static str),
     /// The run includes a leadership transfer, which has no setting.
     Transfers,
+    /// The run uses the preset with this name.
+    Preset(&'static str),
     AllOf(&'static [Requirement]),
     AnyOf(&'static [Requirement]),
 }
@@ -27,6 +29,7 @@ pub(super) struct Configuration<'a> {
     pub sim: &'a dyn Simulation,
     pub process: ProcessId,
     pub has_transfers: bool,
+    pub preset: &'a str,
 }
 
 impl Configuration<'_> {
@@ -41,6 +44,7 @@ impl Configuration<'_> {
             Requirement::AtLeast(id, minimum) => matches!(self.setting(id), Some(Value::Count(n)) if n >= minimum),
             Requirement::Is(id, choice) => self.choice(id) == Some(choice),
             Requirement::Transfers => self.has_transfers,
+            Requirement::Preset(name) => self.preset == name,
             Requirement::AllOf(all) => all.iter().all(|&requirement| self.meets(requirement)),
             Requirement::AnyOf(any) => any.iter().any(|&requirement| self.meets(requirement)),
         }

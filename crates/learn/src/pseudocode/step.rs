@@ -198,7 +198,7 @@ impl Step<'_> {
 
     /// The process's settings. They allow for leadership transfers, because the step's events show whether it is one.
     pub fn configuration(&self) -> Configuration<'_> {
-        Configuration { sim: self.sim, process: self.me, has_transfers: true }
+        Configuration { sim: self.sim, process: self.me, has_transfers: true, preset: "" }
     }
 
     pub fn setting(&self, id: &str) -> Option<Value> {

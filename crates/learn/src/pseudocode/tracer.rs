@@ -108,7 +108,7 @@ impl Tracer {
         let scripted = self.recording.scenario.script.iter().map(|entry| &entry.action);
         let mut actions = scripted.chain(self.recording.actions.iter().map(|action| &action.fault));
         let has_transfers = actions.any(|action| matches!(action, Fault::Transfer { .. }));
-        self.replay.listing.rows(&Configuration { sim, process, has_transfers })
+        self.replay.listing.rows(&Configuration { sim, process, has_transfers, preset: self.recording.scenario.preset })
     }
 
     /// The pseudocode lines that `process` has run recently, or `None` if it isn't a node or server of this run.

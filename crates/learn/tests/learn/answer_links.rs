@@ -1,10 +1,7 @@
 //! An answer link names its exercise and holds the student's run.
 
 use crate::exercises::load_exercise;
-use conclave_engine::playback::Recording;
-use conclave_engine::sim::{Value, field_by_id};
 use conclave_formats::RunSource;
-use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, LearnPage, Page};
 use conclave_learn::exercise::submission::parse_submission;
 use conclave_learn::exercise::{decode_answer, parse_exercise};
@@ -48,37 +45,46 @@ fn a_truncated_answer_is_reported_as_damaged() {
     }
 }
 
-/// The answer as a link from engine revision 10 decodes it.
-fn from_earlier_release(run: Recording) -> Recording {
-    let link = ShareLink { engine_revision: 10, ..ShareLink::from_recording(run, 0) };
-    decode_answer(&link.encode()).expect("a valid answer")
+/// A run of the etcd preset as an earlier release saved it, after opening a link from engine revision 10.
+const BAKED_ETCD: &str = "{ algorithm: raft, settings: { preset: etcd, apply_changes_on_commit: false, \
+    reconfig_check: none, forward_proposals: false, trailing_entries: 0, wait_for_install: false, \
+    pause_for_snapshot: false, etcd_edge_cases: false, hold_proposals: false } }";
+const ETCD_EXERCISE: &str =
+    "{ base: { algorithm: raft, settings: { preset: etcd } }, allow: isolate, goal: two leaders, until: 20s }";
+
+#[test]
+fn settings_that_an_earlier_release_added_are_not_the_students_changes() {
+    let exercise = parse_exercise(ETCD_EXERCISE).expect("a valid exercise");
+    let grade = |answer: &str| exercise.grade(&parse_submission(answer).expect("a valid answer"));
+    let untouched = exercise.grade(&exercise.baseline_run(1));
+    assert_eq!((grade(BAKED_ETCD), untouched.faults), (untouched, 0));
+    let own_changes = [
+        BAKED_ETCD.replace("preset: etcd,", "preset: etcd, heartbeat: 200ms,"),
+        "{ algorithm: raft, settings: { preset: etcd, forward_proposals: false } }".into(),
+    ];
+    for answer in own_changes {
+        assert!(grade(&answer).failure.is_some_and(|reason| reason.contains("isn't allowed")), "{answer}");
+    }
 }
 
 #[test]
-fn corrected_presets_do_not_change_the_grade_of_an_old_answer() {
-    for id in ["wrong-clock", "bully-takes-over", "two-sides"] {
-        let exercise = load_exercise(id);
-        let solution = exercise.solution_run().expect("a solution");
-        let mut answer = from_earlier_release(solution.clone());
-        assert_eq!(exercise.grade(&answer), exercise.grade(&solution), "{id}");
-        // The student's own changes still count.
-        let heartbeat = field_by_id(answer.scenario.algorithm.fields(), "heartbeat").expect("a setting").key;
-        answer.scenario.settings.push((heartbeat, Value::Duration(77_000)));
-        assert!(exercise.grade(&answer).failure.is_some_and(|reason| reason.contains("isn't allowed")), "{id}");
+fn exercise_ignores_a_retired_setting_in_its_allow_list() {
+    let allowing = |allow: &str| parse_exercise(&ETCD_EXERCISE.replace("isolate", allow)).expect(allow);
+    for allow in ["[isolate, etcd_edge_cases]", "{ isolate: true, etcd_edge_cases: 1 }", "'isolate, etcd_edge_cases'"] {
+        assert_eq!(allowing(allow), allowing("isolate"));
     }
 }
 
 #[test]
 fn old_link_to_an_exercise_matches_the_teachers_file() {
-    let file = "{ base: { algorithm: bully }, allow: isolate, goal: two leaders }";
-    let mut exercise = parse_exercise(file).expect("a valid exercise");
-    exercise.base = from_earlier_release(Recording::new(exercise.base)).scenario;
+    let mut exercise = parse_exercise(ETCD_EXERCISE).expect("a valid exercise");
+    exercise.base = parse_submission(BAKED_ETCD).expect("a valid run").scenario;
     let page = LearnPage::SharedExercise(exercise.to_url_payload(), None);
     let link = exercise.answer_link(&page, &exercise.baseline_run(1));
     let table = read_tables(format!("name,answer\nAda,https://example.org/{link}\n").as_bytes()).expect("a table");
     let sheet = SheetReader::new(table.tables.into_iter().next().expect("a table")).finish();
     let mut library = Library::default();
-    let teachers = library.add_text(file).expect("a valid exercise");
+    let teachers = library.add_text(ETCD_EXERCISE).expect("a valid exercise");
     library.add_linked_exercises(&sheet);
     assert_eq!(library.find(&find_exercise_link(&link).expect("an exercise link")), Some(teachers));
 }

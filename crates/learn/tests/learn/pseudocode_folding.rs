@@ -163,7 +163,7 @@ fn every_wording_is_shown_under_some_settings_and_every_listing_is_well_formed()
             }
         }
         if algorithm.id() == "lease" {
-            let settings = [("track_replicas", Value::Bool(false)), ("synchronous_mode", ON), ("failsafe_mode", ON)];
+            let settings = [("synchronous_mode", ON), ("failsafe_mode", ON)];
             let strict = [("synchronous_mode", ON), ("synchronous_mode_strict", ON)];
             for settings in [&settings[..], &strict] {
                 seen.extend(open(configured("lease", "patroni", settings)).1.rows(None).iter().map(|row| row.text));

@@ -128,7 +128,7 @@ fn unclean_election() -> Scenario {
 }
 
 /// Lease settings that random faults rarely combine with the failure that they are for.
-fn lease_failovers() -> [Scenario; 14] {
+fn lease_failovers() -> [Scenario; 13] {
     let parse = |fields: &str| {
         let text = format!("{{ algorithm: lease, nodes: 4, network: {{ latency: 10ms }}, {fields} }}");
         conclave_formats::document::parse_scenario(&text).expect("a valid scenario").scenario
@@ -138,7 +138,6 @@ fn lease_failovers() -> [Scenario; 14] {
         "settings: { preset: patroni, synchronous_mode: true }, script: [{ at: 5s, crash: 1 }]",
         "settings: { preset: patroni, failsafe_mode: true },
         script: [{ at: 5s, cut: { from: 1, to: S1 } }, { at: 45s, heal: true }]",
-        "settings: { preset: patroni, synchronous_mode: true, track_replicas: false }",
         "settings: { preset: patroni }, script: [{ at: 5s, transfer: 3 }]",
         "settings: { preset: patroni }, initial: { 3: { failover_priority: 2 } },
         script: [{ at: 5s, wipe: 1 }, { at: 6s, restart: 1 }]",

@@ -181,7 +181,7 @@ mod tests {
     #[test]
     fn a_healed_link_is_stalled_until_tcp_retransmits() {
         let mut scenario = Scenario::new(Algorithm::first());
-        scenario.network.tcp = true;
+        scenario.network.transport = conclave_engine::sim::NetworkTransport::Tcp;
         let mut sim = scenario.open().expect("opens");
         sim.inject(Initiator::User, &Fault::Isolate(Target::Process(ProcessId::Node(1))));
         sim.run_until(5 * SECOND);

@@ -44,10 +44,8 @@ impl OpenRun {
         let recording = link.recordings().swap_remove(side);
         let stops = [SeekTarget::Moment(link.furthest), SeekTarget::Moment(link.moment)];
         let mut has_arrived = self.open_at(recording.clone(), &stops)?;
-        let mut warnings = Vec::new();
-        if has_arrived {
-            warnings.extend(link.divergence_message(side, &recording, self.sim()));
-        }
+        let divergence = has_arrived.then(|| link.divergence_message(side, &recording, self.sim())).flatten();
+        let mut warnings = Vec::from_iter(link.notice(divergence));
         if let Some(start) = start {
             has_arrived = self.seek_bounded(start);
         }

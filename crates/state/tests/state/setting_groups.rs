@@ -34,18 +34,6 @@ fn the_filter_needs_every_word_in_any_spelling() {
 }
 
 #[test]
-fn a_setting_that_only_restores_old_results_is_listed_only_if_the_run_changes_it() {
-    let mut run = paused_at("lease?timing=patroni", 0);
-    let ids = |run: &_| -> Vec<&str> {
-        group_settings(run, SettingScope::Protocol).into_values().flatten().map(|setting| setting.field.id).collect()
-    };
-    assert!(ids(&run).contains(&"synchronous_mode_strict") && !ids(&run).contains(&"track_delays"));
-    let field = field_by_id(run.sim().setting_fields(), "track_delays").unwrap();
-    run.apply_action(Fault::ChangeSetting(SettingScope::Protocol, field.key, Value::Bool(false)));
-    assert!(ids(&run).contains(&"track_delays") && !ids(&run).contains(&"track_lifecycle"));
-}
-
-#[test]
 fn patronis_timeouts_show_the_values_in_effect() {
     let shown = |path, id| {
         let run = paused_at(path, 0);

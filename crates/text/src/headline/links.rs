@@ -8,7 +8,7 @@ use conclave_engine::sim::{Node, ProcessId, Simulation};
 pub fn describe_cuts(sim: &dyn Simulation) -> Option<String> {
     let network = sim.network();
     let topology = sim.topology();
-    if network.cut_count == 0 && !network.config.tcp {
+    if network.cut_count == 0 && !network.config.is_tcp() {
         return None;
     }
     let pairs = topology.all().flat_map(|a| topology.all().filter(move |&b| a < b).map(move |b| (a, b)));

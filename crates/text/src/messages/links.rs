@@ -30,8 +30,3 @@ pub fn replay_diverges(created: u32, current: u32, since: Micros) -> String {
     };
     format!("{cause} {effect}")
 }
-
-/// The warning for an old link that a fix to the engine may affect, but that has no checksums to confirm it.
-pub fn replay_may_differ(created: u32, current: u32) -> String {
-    format!("{} {}", t!("url-older-engine", created, current), t!("url-may-differ"))
-}

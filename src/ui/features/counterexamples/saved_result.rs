@@ -6,8 +6,8 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::storage::{Area, storage_key};
 use crate::ui::session::{Session, autosave};
 use conclave_engine::playback::SeekTarget;
+use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::{Scenario, ScenarioError};
 use conclave_engine::search::turning_point::Likelihood;
 use conclave_formats::counterexample::{Counterexample, ExampleError, builtin_example};
 use conclave_formats::document::{DocumentError, first_message, parse_scenario, parse_search_goal};
@@ -37,7 +37,7 @@ pub enum ReplyError {
 /// Replaces the current run with the counterexample in `reply`, a search worker's result for `goal`. Opens its panel,
 /// which plays it from its cause.
 pub fn open_result(session: Session, dialog: SearchDialogState, goal: &str, reply: &str) -> Result<(), ReplyError> {
-    let result = parse_result(session.setup().with_untracked(|setup| setup.algorithm()), goal, reply, None)?;
+    let result = parse_result(session.setup().with_untracked(|setup| setup.algorithm()), goal, reply)?;
     let recording = result.report.recording.clone();
     let position = SeekTarget::At(result.report.cause_time());
     autosave::with_history_entry(session, || session.open_recording(recording, position))
@@ -47,22 +47,12 @@ pub fn open_result(session: Session, dialog: SearchDialogState, goal: &str, repl
     Ok(())
 }
 
-/// Builds the result for a worker's reply. If `restored` is the same run with the preset values of an earlier release,
-/// the result uses those values too.
-fn parse_result(
-    algorithm: Algorithm,
-    goal: &str,
-    reply: &str,
-    restored: Option<&Scenario>,
-) -> Result<SearchResult, ReplyError> {
-    let (mut counterexample, likelihoods) = match goal {
+/// Builds the result for a worker's reply.
+fn parse_result(algorithm: Algorithm, goal: &str, reply: &str) -> Result<SearchResult, ReplyError> {
+    let (counterexample, likelihoods) = match goal {
         EXAMPLE_GOAL => (builtin_example(algorithm, reply.parse().unwrap_or(0))?, Vec::new()),
         _ => parse_worker_reply(goal, reply)?,
     };
-    let is_restored = |form: &Scenario| restored.is_some_and(|restored| restored.settings == form.settings);
-    if let Some(form) = counterexample.scenario.forms_in_links().into_iter().find(is_restored) {
-        counterexample.scenario = form;
-    }
     let report = CounterexampleReport::new(&counterexample, goal).map_err(ReplyError::Scenario)?;
     Ok(SearchResult { report, likelihoods })
 }
@@ -103,7 +93,7 @@ chunk! { search:
         let saved = load_result().unwrap_or_default();
         let (goal, reply) = saved.split_once('\n').unwrap_or_default();
         let scenario = session.recording().scenario;
-        if let Ok(result) = parse_result(scenario.algorithm, goal, reply, Some(&scenario))
+        if let Ok(result) = parse_result(scenario.algorithm, goal, reply)
             && result.is_run_of(&scenario)
         {
             dialog.show_result(result, false);

@@ -210,7 +210,7 @@ fn open(
     shows_preview: bool,
 ) -> Result<Vec<String>, ErrorMessage> {
     let recording = match source {
-        Source::Link(link) => return Ok(session.open_link(&link, view.start)?),
+        Source::Link(link) => return Ok(session.open_link(&link.without_notice(), view.start)?),
         Source::File(recording, _) => recording,
         Source::Setup(setup) => {
             let start = view.start.unwrap_or(SeekTarget::At(if shows_preview { setup.preview_time() } else { 0 }));

@@ -29,9 +29,7 @@ fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, silent: NodeSet)
         return Some((PhaseKind::Unanswered(silent), step.timer_set.at));
     }
     failover.detection.filter(|it| it.mark.at == sim.now() && it.process == node)?;
-    if failover.cause.problem == Problem::Handover
-        && ["compare_wal", "track_replicas", "track_lifecycle"].into_iter().all(|id| is_on(sim, id))
-    {
+    if failover.cause.problem == Problem::Handover && is_on(sim, "compare_wal") {
         return Some((PhaseKind::Service, failover.began.at));
     }
     let (_, expired_at) = sim.inspect(node).leader_expiry?;

@@ -28,7 +28,7 @@ impl Only<'_> {
 
     /// Whether a message from `from` reaches `to`. TCP needs the way back too.
     pub fn passes(&self, from: ProcessId, to: ProcessId) -> bool {
-        self.runs(to) && self.is_open(from, to) && (!self.sim.network().config.tcp || self.is_open(to, from))
+        self.runs(to) && self.is_open(from, to) && (!self.sim.network().config.is_tcp() || self.is_open(to, from))
     }
 
     pub fn connects(&self, one: ProcessId, other: ProcessId) -> bool {

@@ -83,7 +83,7 @@ impl PhaseRecorder {
 
 /// Since when TCP has kept the old leader silent after a repair, if that silence has just ended or been noticed.
 fn backoff_since(now: Moment, failover: &Failover) -> Option<Micros> {
-    let leader = failover.previous.filter(|&it| now.sim.network().config.tcp && now.sim.node(it).is_up())?;
+    let leader = failover.previous.filter(|&it| now.sim.network().config.is_tcp() && now.sim.node(it).is_up())?;
     let peer = match now.step.notes[..] {
         [Note::Retransmitted { peer }] if failover.detection.is_none() && now.step.process == Some(leader) => peer,
         _ => {

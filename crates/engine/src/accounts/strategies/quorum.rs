@@ -126,7 +126,7 @@ fn missing_quorum(sim: &dyn Simulation) -> Obstacle {
     let healed = |node| sim.nodes_where(|peer| peer.is_up() && sim.network().is_intact(node, peer.id()));
     let awaits_tcp =
         |node| sim.node(node).is_up() && sim.members_of(node).may_vote(node) && sim.is_quorum(node, healed(node));
-    if sim.network().config.tcp && sim.topology().nodes().any(awaits_tcp) {
+    if sim.network().config.is_tcp() && sim.topology().nodes().any(awaits_tcp) {
         Obstacle::Backoff
     } else if sim.members().outgoing_voters.is_empty() {
         Obstacle::lack_of_quorum(sim, sim.members().quorum()).unwrap_or(Obstacle::NoValidQuorum)

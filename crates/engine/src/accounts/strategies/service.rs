@@ -184,7 +184,7 @@ fn pass_turn(now: Moment, failover: &mut Failover, holder: Option<(ProcessId, Te
 
 fn missing_service(sim: &dyn Simulation) -> Obstacle {
     let has_healed = |a, b| sim.node(a).is_up() && sim.node(b).is_up() && sim.network().is_intact(a, b);
-    if sim.network().config.tcp && sim.topology().nodes().any(|node| reaches_majority(sim, node, &has_healed)) {
+    if sim.network().config.is_tcp() && sim.topology().nodes().any(|node| reaches_majority(sim, node, &has_healed)) {
         Obstacle::Backoff
     } else if sim.topology().servers().any(|server| sim.facts().reaches_working_server(server)) {
         Obstacle::ServiceUnreachable

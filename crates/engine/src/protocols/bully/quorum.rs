@@ -2,7 +2,7 @@
 
 use super::message::Attempt;
 use super::process::{Bully, BullyTimer, Fx, State, rule};
-use crate::sim::{Micros, NodeSet, Note, ProcessId, Reason};
+use crate::sim::{Micros, Note, ProcessId, Reason};
 
 impl Bully {
     /// Whether the nodes that have replied, plus this one, reach the configured quorum. Always true if none is
@@ -42,19 +42,14 @@ impl Bully {
     /// Steps down and starts an election if too few nodes have replied recently (B-10).
     pub(super) fn check_quorum(&mut self, fx: &mut Fx<'_>) {
         fx.because(rule(10));
-        if fx.settings.per_node_timeout {
-            self.responders = self.responders.nodes().filter(|&node| self.time_left(node, fx) > 0).collect();
-        }
+        self.responders = self.responders.nodes().filter(|&node| self.time_left(node, fx) > 0).collect();
         if !self.has_quorum(fx) {
             fx.note(Note::TooFewPresent { present: self.responders.len() as u64 + 1, quorum: fx.settings.quorum });
             return self.start_election(fx);
         }
         match self.responders.nodes().map(|node| self.time_left(node, fx)).min() {
-            Some(next_timeout) if fx.settings.per_node_timeout => fx.set_timer(BullyTimer::QuorumCheck, next_timeout),
-            _ => {
-                self.responders = NodeSet::default();
-                self.schedule_quorum_check(fx);
-            }
+            Some(next_timeout) => fx.set_timer(BullyTimer::QuorumCheck, next_timeout),
+            None => self.schedule_quorum_check(fx),
         }
     }
 

@@ -28,9 +28,6 @@ pub struct BullySettings {
     pub acceptance: Acceptance,
     /// Number of nodes that a coordinator must reach, counting itself. 0 or 1 disables the check.
     pub quorum: u64,
-    /// A coordinator stops counting a node toward its quorum `silence_timeout` after that node's last reply. Otherwise
-    /// it counts replies in fixed windows of that length, and may notice a lost quorum a whole window late.
-    pub per_node_timeout: bool,
     /// A node joins an existing coordinator of any ID, and holds an election only if no peer reports one (B-11).
     pub zen_discovery: bool,
     /// There is no election. The first node starts as the primary, and a standby takes over on silence (B-12).
@@ -52,7 +49,6 @@ impl BullySettings {
             silence_timeout: answer_timeout + 2 * heartbeat_interval,
             acceptance: Acceptance::Higher,
             quorum: 0,
-            per_node_timeout: true,
             zen_discovery: false,
             standby: false,
             switches: Switches::default(),
@@ -131,7 +127,6 @@ impl Settings for BullySettings {
         [4, "acceptance"] acceptance:
             Choice(&["higher", "not_below_present"], [Acceptance::Higher, Acceptance::NotBelowCurrent]);
         [5, "quorum"] quorum: Count(0..=MAX_NODES as u64);
-        [6, "per_node_timeout"] per_node_timeout: Bool;
         [7, "zen_discovery"] zen_discovery: Bool;
         [8, "standby"] standby: Bool;
     }

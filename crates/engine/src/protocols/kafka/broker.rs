@@ -155,7 +155,7 @@ impl Broker {
         let appointments = |state: PartitionState| state.leader_epoch - state.shrink_epochs;
         let same_appointment = appointments(partition) == appointments(self.partition);
         self.partition = partition;
-        if has_epoch_ended && fx.settings.fence_waiting_fetches {
+        if has_epoch_ended {
             self.fence_delayed_fetches(fx);
             fx.because(rule(7));
         }

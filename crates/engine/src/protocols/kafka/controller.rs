@@ -57,7 +57,7 @@ impl Controller {
     pub(super) fn boot(disk: &Disk, fx: &mut Fx<'_>) -> Controller {
         let (partition, broker_count) = (disk.partition, fx.topology.nodes);
         let restore = |broker| {
-            let saved = disk.registrations.get(&broker).filter(|_| fx.settings.durable_registrations);
+            let saved = disk.registrations.get(&broker);
             Session {
                 last_heartbeat: fx.now,
                 checked_from: fx.now,
@@ -102,7 +102,7 @@ impl Controller {
     /// Updates a broker's registration, and persists it if it has changed.
     fn register(&mut self, broker: u8, registration: Registration, fx: &mut Fx<'_>) {
         let previous = std::mem::replace(&mut self.sessions[usize::from(broker)].registration, registration);
-        if previous != registration && fx.settings.durable_registrations {
+        if previous != registration {
             self.last_write = fx.persist(Record::Register(broker, registration));
         }
     }
@@ -193,7 +193,7 @@ impl Controller {
         let previous = std::mem::replace(&mut self.sessions[usize::from(broker)].registration, registration);
         self.remove_dead_brokers(fx);
         // As in `expire_sessions`, the partition state goes to disk first.
-        if previous != registration && fx.settings.durable_registrations {
+        if previous != registration {
             self.last_write = fx.persist(Record::Register(broker, registration));
         }
         if self.partition.version == version {
@@ -218,7 +218,7 @@ impl Controller {
         self.send_state(from, fx);
         if self.partition.leader == 0 {
             self.elect_leader(fx);
-        } else if was_fenced && fx.settings.skip_fenced_followers && self.partition.leader != from.number() {
+        } else if was_fenced && self.partition.leader != from.number() {
             // The leader may now add this broker to the ISR.
             self.send_state(ProcessId::Node(self.partition.leader), fx);
         }
@@ -247,9 +247,6 @@ impl Controller {
         self.schedule_expiry(fx);
         fx.because(rule(2));
         self.remove_dead_brokers(fx);
-        if !fx.settings.durable_registrations {
-            return;
-        }
         // The partition state goes to disk first, so a restarted controller never finds a fenced leader.
         for broker in 1..=fx.topology.nodes {
             if !self.is_alive(broker, fx) {
@@ -272,7 +269,7 @@ impl Controller {
                 self.partition.set_isr(self.partition.isr & !(1 << broker));
             }
         }
-        if fx.settings.bump_epoch_on_shrink && leader != 0 && !leader_is_dead && !dead_followers.is_empty() {
+        if fx.settings.zookeeper_mode && leader != 0 && !leader_is_dead && !dead_followers.is_empty() {
             // Kafka 3.9, `ZkReplicaStateMachine.doRemoveReplicasFromIsr`.
             self.partition.leader_epoch += dead_followers.len() as u32;
             self.partition.shrink_epochs += dead_followers.len() as u32;

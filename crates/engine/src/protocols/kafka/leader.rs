@@ -163,7 +163,7 @@ impl Broker {
     /// so the follower must also reach the start of the epoch. A fenced follower isn't eligible (Kafka,
     /// `Partition.isReplicaIsrEligible`).
     fn maybe_expand_isr(&mut self, from: u8, fx: &mut Fx<'_>) {
-        if fx.settings.skip_fenced_followers && self.is_fenced(from) {
+        if self.is_fenced(from) {
             return;
         }
         let (partition, high_watermark) = (self.partition, self.high_watermark);

@@ -24,27 +24,18 @@ pub struct KafkaSettings {
     pub auto_rebalance: bool,
     /// Time between preferred leader checks, which start at failover unless the controller `has_schedule`.
     pub rebalance_interval: Micros,
-    /// Broker sessions are ZooKeeper sessions, which expire only at a tick.
+    /// Broker sessions are ZooKeeper sessions, which expire only at a tick. The controller raises the leader epoch for
+    /// each dead follower that it removes from the ISR.
     pub zookeeper_mode: bool,
-    /// A leader that learns of a newer epoch rejects the fetches that are waiting for records. Otherwise they go
-    /// unanswered.
-    pub fence_waiting_fetches: bool,
-    /// The controller persists each broker's incarnation and whether it is fenced. Otherwise a restarted controller
-    /// takes every broker to be alive, and accepts any incarnation.
-    pub durable_registrations: bool,
     /// How often a broker saves its high watermark. With 0, it restarts with a high watermark of 0.
     pub checkpoint_interval: Micros,
     /// A broker that is told to step down asks the controller for a controlled shutdown.
     pub controlled_shutdown: bool,
-    /// The leader doesn't ask to add a fenced follower to the ISR. Otherwise it asks, and the controller refuses.
-    pub skip_fenced_followers: bool,
     /// The controller tracks eligible leader replicas (KIP-966), and appoints one if no ISR member is alive.
     pub elr: bool,
     /// As in Kafka 4, the controller checks sessions and the preferred leader on a fixed schedule from its start. Only
-    /// time ends a session, even after a controlled shutdown.
+    /// time ends a session, even after a controlled shutdown. Only the preset sets this.
     pub periodic_checks: bool,
-    /// The controller raises the leader epoch for each dead follower that it removes from the ISR.
-    pub bump_epoch_on_shrink: bool,
     /// The protocol rules that are disabled in this run.
     pub switches: Switches,
 }
@@ -67,14 +58,10 @@ impl KafkaSettings {
             auto_rebalance: false,
             rebalance_interval: 300 * MILLISECOND,
             zookeeper_mode: false,
-            fence_waiting_fetches: true,
-            durable_registrations: true,
             checkpoint_interval: SECOND,
             controlled_shutdown: false,
-            skip_fenced_followers: false,
             elr: false,
             periodic_checks: false,
-            bump_epoch_on_shrink: false,
             switches: Switches::default(),
         }
     }
@@ -91,7 +78,6 @@ impl KafkaSettings {
             rebalance_interval: 300 * SECOND,
             checkpoint_interval: 5 * SECOND,
             controlled_shutdown: true,
-            skip_fenced_followers: true,
             ..KafkaSettings::quick()
         }
     }
@@ -107,7 +93,6 @@ impl KafkaSettings {
             session_timeout: 18 * SECOND,
             heartbeat_interval: 6 * SECOND,
             zookeeper_mode: true,
-            bump_epoch_on_shrink: true,
             ..KafkaSettings::kraft()
         }
     }
@@ -142,14 +127,9 @@ impl Settings for KafkaSettings {
         [7, "preferred"] auto_rebalance: Bool;
         [8, "balance_every"] rebalance_interval: Duration(DURATION);
         [9, "through_zookeeper"] zookeeper_mode: Bool;
-        [10, "fence_waiting_fetches"] fence_waiting_fetches: Bool;
-        [11, "durable_registrations"] durable_registrations: Bool;
         [12, "checkpoint_interval"] checkpoint_interval: Duration(0..=HOUR);
         [13, "controlled_shutdown"] controlled_shutdown: Bool;
-        [14, "skip_fenced_followers"] skip_fenced_followers: Bool;
         [15, "elr"] elr: Bool;
-        [16, "periodic_checks"] periodic_checks: Bool;
-        [17, "bump_epoch_on_shrink"] bump_epoch_on_shrink: Bool;
     }
 }
 

@@ -114,7 +114,7 @@ impl Candidate {
     /// How long to wait after a request. A Patroni replica retries until the service answers, and only then waits for
     /// the rest of its `cycle` (L-4).
     fn wait_for_response(&mut self, cycle: Micros, fx: &Fx<'_>) -> Micros {
-        if !fx.settings.tracks_delays() {
+        if !fx.settings.compare_wal {
             return cycle;
         }
         let since = *self.agent.unanswered_since.get_or_insert(fx.now);
@@ -150,8 +150,7 @@ impl Candidate {
         let (version, holder, identity) = (previous.version + 1, self.me, self.identity);
         let standby = fx.settings.is_synchronous().then_some(self.agent.standby.confirmed());
         let position = self.agent.local.wal.position();
-        let members =
-            if fx.settings.tracks_replicas() { self.agent.members | fx.me.into() } else { NodeSet::default() };
+        let members = if fx.settings.compare_wal { self.agent.members | fx.me.into() } else { NodeSet::default() };
         Lease {
             version,
             holder,
@@ -200,7 +199,7 @@ impl Candidate {
         if is_awaited {
             // A lower version means that the service lost its disk, so discard the earlier observation.
             self.observed = self.observed.filter(|(latest, _)| lease.version >= latest.version);
-            if fx.settings.tracks_delays() && !self.is_leader() {
+            if fx.settings.compare_wal && !self.is_leader() {
                 fx.set_timer(Timer::Poll, self.agent.next_cycle_at.saturating_sub(fx.now).max(1));
             }
         }

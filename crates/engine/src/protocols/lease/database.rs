@@ -33,7 +33,7 @@ pub(super) struct Database {
     pub required_standbys: NodeSet,
     /// Whether its commits wait for any replica, because it has none of those in strict mode.
     pub needs_replica: bool,
-    /// With `track_lifecycle`, whether one of them isn't streaming.
+    /// With `compare_wal`, whether one of them isn't streaming.
     pub is_blocked: bool,
 }
 

@@ -62,7 +62,7 @@ impl Databases {
                 || self.failing_region.contains(node)
                 || view.kernel.runtimes[slot].is_powered_off;
             database.is_host_lost = is_lost && view.process(node).is_none();
-            database.is_starting = view.settings[slot].tracks_lifecycle()
+            database.is_starting = view.settings[slot].compare_wal
                 && view.disk(SERVICE).lease.last_holder != 0
                 && candidate(view, node).is_some_and(|one| one.observed.is_none());
             database.follow_leader_key(view, node);
@@ -111,7 +111,7 @@ impl Databases {
     fn can_follow(&self, node: ProcessId, primary: ProcessId, kernel: &Kernel, settings: &[LeaseSettings]) -> bool {
         let end = |slot| self.end(slot, &settings[slot], kernel.now);
         let slot = kernel.topology.slot(node);
-        !settings[slot].tracks_lifecycle()
+        !settings[slot].compare_wal
             || settings[slot].use_pg_rewind && sees_leader_key(kernel, node)
             || self.timelines.missing(end(slot), end(kernel.topology.slot(primary))) == 0
     }
@@ -122,7 +122,7 @@ impl Databases {
         let settings = &view.settings[slot];
         // A primary that is being demoted keeps its standbys.
         if let Some(primary) = leader(view, node) {
-            let mut standbys = if view.settings[0].tracks_replicas() {
+            let mut standbys = if view.settings[0].compare_wal {
                 primary.required_standbys()
             } else {
                 primary.recorded_standby().into_iter().collect()
@@ -139,7 +139,7 @@ impl Databases {
         let end = self.end(slot, settings, view.now);
         let is_acknowledging = self.acknowledges_writes(view, node);
         self.timelines.set_acknowledging(end, is_acknowledging);
-        self.list[slot].is_blocked = settings.tracks_lifecycle() && !is_acknowledging && is_working(view, node);
+        self.list[slot].is_blocked = settings.compare_wal && !is_acknowledging && is_working(view, node);
         let rate = if is_acknowledging { settings.wal_rate } else { 0 };
         let current = self.list[slot].required_standbys | node.into();
         for (other, database) in view.topology.nodes().zip(&mut self.list) {
@@ -203,7 +203,7 @@ impl Databases {
             head: self.timelines.acknowledged(head),
             sent,
             in_transit: sent.abs_diff(end.lsn),
-            diverged_bytes: if settings.tracks_lifecycle() { self.timelines.missing(end, head) } else { 0 },
+            diverged_bytes: if settings.compare_wal { self.timelines.missing(end, head) } else { 0 },
             is_streaming: database.is_streaming,
             is_empty: database.is_empty,
         }
@@ -259,7 +259,7 @@ impl Databases {
 
     /// Whether `replica` receives the WAL of `primary`, which runs as a primary.
     pub(super) fn streams(&self, view: &View<'_>, primary: ProcessId, replica: ProcessId) -> bool {
-        if view.settings[0].tracks_replicas() {
+        if view.settings[0].compare_wal {
             return self.list.get(view.topology.slot(replica)).is_some_and(|database| database.streams_from(primary));
         }
         let works = |from, to| is_working(view, from) && !view.kernel.network.is_cut(from, to);

@@ -41,7 +41,7 @@ impl Candidate {
         if reason != Reason("ordered_to") {
             // A Kubernetes controller manager that loses its lease exits and restarts with a new identity.
             self.reset_identity(fx);
-            if fx.settings.tracks_lifecycle() {
+            if fx.settings.compare_wal {
                 self.agent.demotion = Some(Demotion::Forced);
                 fx.set_timer(Timer::Demotion, STOP_TIME);
             }
@@ -61,7 +61,7 @@ impl Candidate {
     /// Resigns at an operator's request, which may name a `successor`. Patroni first needs a candidate
     /// (patroni/api.py, is_failover_possible).
     pub(super) fn switch_over(&mut self, successor: Option<ProcessId>, fx: &mut Fx<'_>) {
-        if !fx.settings.tracks_lifecycle() || !self.is_leader() {
+        if !fx.settings.compare_wal || !self.is_leader() {
             return self.resign(fx);
         }
         if let Some(reason) = self.switchover_refusal(successor, fx) {
@@ -75,8 +75,7 @@ impl Candidate {
         let hangs = self.agent.local.has_silent_replica;
         self.agent.demotion = Some(Demotion::Switchover { hangs, successor });
         fx.cancel_timer(Timer::Poll);
-        let waits = hangs || fx.settings.tracks_delays();
-        fx.set_timer(Timer::Demotion, if waits { STOP_TIME + CATCH_UP_TIME } else { STOP_TIME });
+        fx.set_timer(Timer::Demotion, STOP_TIME + CATCH_UP_TIME);
     }
 
     fn switchover_refusal(&self, successor: Option<ProcessId>, fx: &Fx<'_>) -> Option<Reason> {
@@ -141,7 +140,7 @@ impl Candidate {
         let position = if wal.is_empty { lease.position } else { wal.position() };
         self.resigning = true;
         self.start_request(fx);
-        let is_switchover = fx.settings.tracks_lifecycle() && !wal.is_empty;
+        let is_switchover = fx.settings.compare_wal && !wal.is_empty;
         let successor = self.agent.successor.filter(|_| is_switchover);
         let cleared = Lease { version: lease.version + 1, holder: 0, position, is_switchover, successor, ..lease };
         fx.send(SERVICE, Message::Put { request_id: self.request_id, lease: cleared });

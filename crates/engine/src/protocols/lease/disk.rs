@@ -19,11 +19,11 @@ pub struct Lease {
     pub last_holder: u8,
     /// In synchronous mode, the synchronous standby, or 0 if there is none. Stands for Patroni's `/sync` key.
     pub standby: Option<u8>,
-    /// With `track_replicas`, the holder's WAL position. Stands for Patroni's `/status` key.
+    /// With `compare_wal`, the holder's WAL position. Stands for Patroni's `/status` key.
     pub position: Lsn,
-    /// With `track_replicas`, the members that the holder knew of. Stands for Patroni's `/failsafe` key.
+    /// With `compare_wal`, the members that the holder knew of. Stands for Patroni's `/failsafe` key.
     pub members: NodeSet,
-    /// With `track_lifecycle`, whether the last holder resigned. Stands for Patroni's `/failover` key.
+    /// With `compare_wal`, whether the last holder resigned. Stands for Patroni's `/failover` key.
     pub is_switchover: bool,
     /// The node that such a switchover names, if any.
     pub successor: Option<ProcessId>,

@@ -37,7 +37,7 @@ impl LeaseSettings {
     /// The standing of `node`, which has these settings, while the service has the record `lease`.
     pub(super) fn replica(&self, node: ProcessId, lease: &Lease, wal: &Wal) -> DatabaseReplica {
         let healthy = self.healthy_replica(node, lease);
-        if !self.tracks_replicas() {
+        if !self.compare_wal {
             return healthy;
         }
         // The limit applies to the position that the primary last published (patroni/ha.py, is_lagging).

@@ -49,7 +49,7 @@ impl Inspect for Process {
     }
 
     fn legend(settings: &LeaseSettings) -> Vec<LegendItem> {
-        let [read, write, granted] = if settings.tracks_replicas() {
+        let [read, write, granted] = if settings.compare_wal {
             ["key_read", "key_write", "key_granted"]
         } else {
             ["lease_read", "lease_write", "lease_granted"]

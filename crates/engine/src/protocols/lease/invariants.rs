@@ -66,7 +66,7 @@ impl InvariantChecker<Process> for Invariants {
     }
 
     fn append_to_wal(&mut self, view: &WorldView<'_, Process>, node: ProcessId) -> Option<WalPosition> {
-        if !view.settings[0].tracks_replicas() || !is_writable(view, node) {
+        if !view.settings[0].compare_wal || !is_writable(view, node) {
             return None;
         }
         self.update_databases(view);
@@ -92,7 +92,7 @@ impl InvariantChecker<Process> for Invariants {
     fn share_database(&self, process: &mut Process, kernel: &Kernel, settings: &[LeaseSettings]) {
         if let Process::Candidate(candidate) = process {
             let me = ProcessId::Node(candidate.me);
-            candidate.agent.local = match settings[kernel.topology.slot(me)].tracks_replicas() {
+            candidate.agent.local = match settings[kernel.topology.slot(me)].compare_wal {
                 true => self.databases.local_state(me, kernel, settings),
                 false => LocalState::default(),
             };

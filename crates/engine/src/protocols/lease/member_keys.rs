@@ -26,14 +26,13 @@ impl MemberKeys {
 
     pub(super) fn renew(&mut self, node: ProcessId, fx: &Fx<'_>) {
         if fx.settings.compare_wal {
-            let delay = if fx.settings.tracks_delays() { REVOCATION_DELAY } else { 0 };
-            self.expires_at[fx.topology.slot(node)] = fx.now + fx.settings.timing().lease_duration + delay;
+            self.expires_at[fx.topology.slot(node)] = fx.now + fx.settings.timing().lease_duration + REVOCATION_DELAY;
         }
     }
 
-    /// The nodes that have a key. Keys expire only with `track_replicas`.
+    /// The nodes that have a key. Keys expire only with `compare_wal`.
     pub(super) fn members(&self, fx: &Fx<'_>) -> NodeSet {
-        if !fx.settings.tracks_replicas() {
+        if !fx.settings.compare_wal {
             return NodeSet::up_to(fx.topology.nodes);
         }
         fx.topology.nodes().filter(|&node| fx.now < self.expires_at[fx.topology.slot(node)]).collect()

@@ -16,11 +16,11 @@ use crate::sim::{Exclusion, Micros, NodeSet, Note, ProcessId, Reason};
 pub(super) struct Agent {
     survey: Option<Survey>,
     pub standby: StandbyChoice,
-    /// With `track_delays`, the local time of the first request that the service has yet to answer.
+    /// With `compare_wal`, the local time of the first request that the service has yet to answer.
     pub unanswered_since: Option<Micros>,
     /// When a replica's next cycle is due if the service answers its latest request.
     pub next_cycle_at: Micros,
-    /// With `track_replicas`, this is refreshed before each event.
+    /// With `compare_wal`, this is refreshed before each event.
     pub local: LocalState,
     /// The current members and, while the key is free, all those seen since it was last held.
     pub members: NodeSet,
@@ -45,8 +45,6 @@ pub(super) struct Agent {
 enum Question {
     /// Whether this node should replace the record.
     Race(Lease),
-    /// Which replicas are alive. Asked only without `track_replicas`.
-    Standby,
     Failsafe,
     /// Whether the replicas have the WAL of a primary whose shutdown hangs.
     CatchUp,
@@ -92,9 +90,9 @@ impl Candidate {
     /// The nodes that this one would yield to if they had more WAL.
     pub(super) fn rivals(&self, lease: &Lease, settings: &LeaseSettings) -> NodeSet {
         let competes = |node: &ProcessId| match lease.standby {
-            Some(standby) => settings.track_replicas && node.number() == standby,
+            Some(standby) => node.number() == standby,
             // A switchover leaves out the old primary (`manual_failover_process_no_leader`).
-            None => settings.track_replicas && !lease.is_switchover || node.number() != lease.last_holder,
+            None => !lease.is_switchover || node.number() != lease.last_holder,
         };
         self.known_peers(lease, settings).nodes().filter(competes).collect()
     }
@@ -122,9 +120,7 @@ impl Candidate {
         }
         let (known, rivals) = (self.known_peers(&lease, fx.settings), self.rivals(&lease, fx.settings));
         self.agent.unregistered = fx.peers().filter(|&node| !known.contains(node)).collect();
-        let asks_last_holder = fx.settings.track_replicas || fx.settings.failsafe_mode;
-        let is_asked =
-            |&node: &ProcessId| rivals.contains(node) || asks_last_holder && node.number() == lease.last_holder;
+        let is_asked = |&node: &ProcessId| rivals.contains(node) || node.number() == lease.last_holder;
         let asked = (known - self.agent.local.refusing).nodes().filter(is_asked).collect();
         fx.because(rule(11));
         self.start_survey(Question::Race(lease), asked, fx);
@@ -138,14 +134,11 @@ impl Candidate {
     /// Ends failsafe operation, and updates the synchronous standby (L-12) and the failsafe list (L-14).
     pub(super) fn on_renewed(&mut self, lease: &Lease, fx: &mut Fx<'_>) {
         self.agent.is_in_failsafe = false;
-        if fx.settings.is_synchronous() && !fx.settings.track_replicas {
-            return self.start_survey(Question::Standby, fx.peers().collect(), fx);
-        }
         self.cancel_survey(fx);
         if self.update_standby(lease, fx) {
             return self.poll(fx);
         }
-        if fx.settings.is_failsafe() && fx.settings.track_replicas && lease.members != self.agent.members {
+        if fx.settings.is_failsafe() && lease.members != self.agent.members {
             self.poll(fx);
         }
     }
@@ -184,7 +177,7 @@ impl Candidate {
 
     pub(super) fn on_get_status(&mut self, from: ProcessId, sent_at: Micros, is_failsafe: bool, fx: &mut Fx<'_>) {
         // The REST server starts only after `ensure_dcs_access` (patroni/__main__.py).
-        if fx.settings.tracks_lifecycle() && self.observed.is_none() {
+        if fx.settings.compare_wal && self.observed.is_none() {
             fx.because(rule(18));
             return fx.ignore(Reason("has_not_reached_service"));
         }
@@ -196,7 +189,7 @@ impl Candidate {
         let me = fx.settings.replica(fx.me, &self.observed.unwrap_or_default().0, &wal);
         // An agent starts its database only after it has reached the service.
         let position = if wal.is_empty || self.observed.is_none() { Lsn::MIN } else { wal.position() };
-        let stopped_at = (fx.settings.tracks_replicas() && !wal.is_streaming).then_some(position);
+        let stopped_at = (fx.settings.compare_wal && !wal.is_streaming).then_some(position);
         let is_primary = self.is_writable();
         fx.send(
             from,
@@ -223,7 +216,6 @@ impl Candidate {
         let has_primary = answers.iter().any(|answer| answer.is_primary);
         match question {
             Question::Race(lease) => self.finish_race(lease, &answers, has_primary, fx),
-            Question::Standby => self.choose_answering_standby(&answers, fx),
             Question::CatchUp => self.finish_demotion(fx),
             Question::Failsafe => {
                 fx.because(rule(13));

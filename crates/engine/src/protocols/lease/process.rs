@@ -98,7 +98,7 @@ impl Protocol for Process {
         };
         match command {
             AdminCommand::Resign => candidate.switch_over(None, fx),
-            AdminCommand::Transfer(successor) if fx.settings.tracks_delays() => candidate.switch_over(successor, fx),
+            AdminCommand::Transfer(successor) if fx.settings.compare_wal => candidate.switch_over(successor, fx),
             AdminCommand::Fenced(_) => candidate.resign(fx),
             AdminCommand::TimeoutNow => candidate.poll(fx),
             AdminCommand::SettingsChanged => candidate.uses_sequencer = fx.settings.sequencer,

@@ -15,8 +15,6 @@ pub(super) struct Promotions {
     primary: Option<ProcessId>,
     /// The end of its WAL when it replaced another primary.
     inherited: Option<WalPosition>,
-    /// Whether it resigned, which lets its replicas catch up.
-    has_resigned: bool,
     /// By slot, for how long the primary has acknowledged writes that a node hasn't received.
     unreplicated: Vec<Micros>,
     /// The nodes that have been missing acknowledged writes since `updated_at`.
@@ -49,8 +47,6 @@ impl Promotions {
         databases.update(view);
         self.blocked_commits.set(view.now, databases.blocks_commits(view, primary));
         let is_leading = is_writable(view, primary);
-        self.has_resigned =
-            !is_leading && (self.has_resigned || candidate(view, primary).is_some_and(|one| one.resigning));
         let writers: NodeSet =
             view.topology.nodes().filter(|&node| databases.acknowledges_writes(view, node)).collect();
         self.stale_writers = writers - primary.into();
@@ -77,16 +73,10 @@ impl Promotions {
         others.retain(|other| other.node != previous);
         let unreplicated = if winner.is_synchronous { 0 } else { self.unreplicated[slot] };
         let wal = databases.wal(slot, &view.settings[slot], view.now);
-        let lost_bytes = match view.settings[slot].track_replicas {
-            true if !wal.is_empty => wal.in_transit,
-            false if self.has_resigned && unreplicated == 0 => 0,
-            _ => winner.lag,
-        };
+        let lost_bytes = if wal.is_empty { winner.lag } else { wal.in_transit };
         let settings = &view.settings[slot];
         let inherited = self.inherited.replace(databases.end(slot, settings, view.now));
-        let earlier_bytes = inherited
-            .filter(|_| settings.tracks_lifecycle())
-            .map_or(0, |position| databases.unsent_bytes(slot, position, view.now));
+        let earlier_bytes = inherited.map_or(0, |position| databases.unsent_bytes(slot, position, view.now));
         let earlier_unreplicated = earlier_bytes.saturating_mul(SECOND).div_ceil(settings.wal_rate);
         let (at, answered, unregistered) = (view.now, candidate.agent.answered, candidate.agent.unregistered);
         self.list.push(Promotion {
@@ -152,7 +142,7 @@ fn replicas(view: &View<'_>, databases: &Databases, lease: &Lease) -> Vec<Databa
         let slot = view.topology.slot(node);
         let settings = &view.settings[slot];
         // Until the leader key is free, a rival's member key may still expire in time.
-        let agent = candidate(view, node).filter(|_| lease.holder == 0 || !settings.track_replicas);
+        let agent = candidate(view, node).filter(|_| lease.holder == 0);
         let rivals = agent.map(|one| one.rivals(lease, settings)).unwrap_or_default();
         DatabaseReplica { rivals, ..settings.replica(node, lease, &databases.wal(slot, settings, view.now)) }
     };

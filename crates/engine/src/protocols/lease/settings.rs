@@ -70,8 +70,8 @@ pub struct LeaseSettings {
     pub session_ttl: Micros,
     /// Patroni's lag limit, where 0 allows no lag. Replaces `max_lag_bytes` unless it has Patroni's default value.
     pub maximum_lag_on_failover: u64,
-    /// Before it acquires the lease, a candidate asks the others for their lag, and yields to one that is ahead. The
-    /// next four settings depend on this.
+    /// Each node is a Patroni agent with a database (L-10 to L-18). Before it acquires the lease, a candidate asks the
+    /// others for their WAL position, and yields to one that is ahead. The next four settings depend on this.
     pub compare_wal: bool,
     /// The primary has a synchronous standby, which is the only replica that can be promoted.
     pub synchronous_mode: bool,
@@ -85,23 +85,12 @@ pub struct LeaseSettings {
     pub nofailover: bool,
     /// A holder starts no work during its grace period.
     pub pause_in_jeopardy: bool,
-    /// With `compare_wal`, simulate member keys, WAL positions and replication connections. Otherwise every node is
-    /// always a member, its lag is fixed, and the primary probes its standby.
-    pub track_replicas: bool,
     /// How long a primary keeps a silent replication connection. 0 means forever.
     pub wal_sender_timeout: Micros,
     /// The bytes of WAL that a primary writes per second.
     pub wal_rate: u64,
-    /// With `track_replicas`, simulate how a node starts, is demoted and rejoins (L-16 to L-18). Otherwise an agent
-    /// always answers, demotion is instant, and a diverged node is always rewound.
-    pub track_lifecycle: bool,
     /// A node whose timeline has diverged discards its extra WAL, so that it can follow the primary.
     pub use_pg_rewind: bool,
-    /// With `track_replicas`, the primary carries out a client's `request`. Otherwise only an app can write.
-    pub accept_requests: bool,
-    /// With `track_lifecycle`, simulate how long Patroni and its proxy take to pick a standby, retry and reconnect, and
-    /// let a switchover name its candidate (L-4, L-12, L-17). Otherwise those take no time, or wait for the next cycle.
-    pub track_delays: bool,
     /// The protocol rules that are disabled in this run.
     pub switches: Switches,
 }
@@ -136,13 +125,9 @@ impl LeaseSettings {
             failover_priority: 1,
             nofailover: false,
             pause_in_jeopardy: false,
-            track_replicas: false,
             wal_sender_timeout: 60 * SECOND,
             wal_rate: 1_024,
-            track_lifecycle: false,
             use_pg_rewind: false,
-            accept_requests: false,
-            track_delays: false,
             switches: Switches::default(),
         }
     }
@@ -161,24 +146,12 @@ impl LeaseSettings {
         }
     }
 
-    pub(super) fn tracks_replicas(&self) -> bool {
-        self.compare_wal && self.track_replicas
-    }
-
-    pub(super) fn tracks_lifecycle(&self) -> bool {
-        self.tracks_replicas() && self.track_lifecycle
-    }
-
-    pub(super) fn tracks_delays(&self) -> bool {
-        self.tracks_lifecycle() && self.track_delays
-    }
-
     pub(super) fn is_synchronous(&self) -> bool {
         self.compare_wal && self.synchronous_mode
     }
 
     pub(super) fn is_strict(&self) -> bool {
-        self.tracks_replicas() && self.synchronous_mode && self.synchronous_mode_strict
+        self.is_synchronous() && self.synchronous_mode_strict
     }
 
     pub(super) fn is_failsafe(&self) -> bool {
@@ -197,10 +170,6 @@ impl LeaseSettings {
             max_lag_bytes: PATRONI_DEFAULT_MAX_LAG,
             retry_policy: RetryPolicy::Patroni,
             compare_wal: true,
-            track_replicas: true,
-            track_lifecycle: true,
-            accept_requests: true,
-            track_delays: true,
             ..LeaseSettings::quick()
         }
     }
@@ -295,33 +264,25 @@ impl Settings for LeaseSettings {
         [23, "failover_priority"] failover_priority: Count(0..=1_000_000);
         [24, "nofailover"] nofailover: Bool;
         [25, "pause_in_jeopardy"] pause_in_jeopardy: Bool;
-        [26, "track_replicas"] track_replicas: Bool;
         [27, "wal_sender_timeout"] wal_sender_timeout: Duration(0..=HOUR);
         [28, "wal_rate"] wal_rate: Count(1..=1 << 30);
-        [29, "track_lifecycle"] track_lifecycle: Bool;
         [30, "use_pg_rewind"] use_pg_rewind: Bool;
-        [31, "accept_requests"] accept_requests: Bool;
         [32, "synchronous_mode_strict"] synchronous_mode_strict: Bool;
-        [33, "track_delays"] track_delays: Bool;
     }
 }
 
 impl ProtocolSettings for LeaseSettings {
     fn app_routing(&self) -> Option<Routing> {
-        self.tracks_replicas().then_some(Routing::Proxy)
-    }
-
-    fn proxy_waits_for_checks(&self) -> bool {
-        self.tracks_delays()
+        self.compare_wal.then_some(Routing::Proxy)
     }
 
     /// Patroni drops its connections when a request times out (patroni/dcs/etcd.py, _do_http_request).
     fn reconnects_after(&self) -> Option<Micros> {
-        self.tracks_delays().then_some(FAST_RETRY)
+        self.compare_wal.then_some(FAST_RETRY)
     }
 
     fn has_writable_databases(&self) -> bool {
-        self.tracks_replicas() && self.accept_requests
+        self.compare_wal
     }
 
     /// A response must arrive before its request times out, and before the holder's deadline.

@@ -4,7 +4,6 @@
 use super::candidate::Candidate;
 use super::databases::ConnectedReplica;
 use super::disk::Lease;
-use super::patroni::Answer;
 use super::process::{Fx, Timer, rule};
 use crate::sim::{MILLISECOND, Micros, NodeSet, Note, ProcessId};
 
@@ -37,7 +36,7 @@ impl Candidate {
     /// Decides which standby goes on record along with the leader key. A promotion clears the record, even if this node
     /// wrote it (`process_sync_replication_prepromote`).
     pub(super) fn inherit_standby(&mut self, lease: &Lease, fx: &Fx<'_>) {
-        let is_promoting = fx.settings.tracks_delays() && lease.last_holder != 0 && !self.is_leader();
+        let is_promoting = fx.settings.compare_wal && lease.last_holder != 0 && !self.is_leader();
         let node = lease.standby.filter(|_| lease.last_holder == self.me && !is_promoting).unwrap_or(0);
         self.agent.standby = StandbyChoice { node, is_promoting, ..StandbyChoice::default() };
     }
@@ -71,7 +70,7 @@ impl Candidate {
         let Some(best) = self.best_connected_replica() else { return self.set_standby(0, false, fx) };
         let node = best.node.number();
         // The first record stands for a cluster that is already running.
-        if node != current.node && fx.settings.tracks_delays() && lease.version > 1 {
+        if node != current.node && lease.version > 1 {
             self.agent.standby.fixed_until = fx.now + CONFIRMATION_TIME;
             return self.set_standby(node, true, fx);
         }
@@ -92,16 +91,6 @@ impl Candidate {
             )
         };
         agent.local.connections.iter().filter(|one| agent.members.contains(one.node)).min_by_key(order).copied()
-    }
-
-    pub(super) fn choose_answering_standby(&mut self, answers: &[Answer], fx: &mut Fx<'_>) {
-        let order =
-            |one: &&Answer| (one.priority == 0, one.node.number() != self.agent.standby.node, one.lag, one.node);
-        let replicas = answers.iter().filter(|answer| !answer.is_primary);
-        let standby = replicas.min_by_key(order).map_or(0, |answer| answer.node.number());
-        if self.set_standby(standby, false, fx) {
-            self.poll(fx);
-        }
     }
 
     /// Returns whether anything changed.

@@ -131,7 +131,7 @@ impl LeaseSettings {
     /// `loop_wait` is followed by the next at once (patroni/__main__.py, schedule_next_run).
     pub(super) fn failsafe_interval(&self) -> Micros {
         let Timing { validity, retry_period, .. } = self.timing();
-        if self.track_replicas { retry_period.max(validity.saturating_sub(retry_period)) } else { validity }
+        retry_period.max(validity.saturating_sub(retry_period))
     }
 
     /// Minimum time from the last renewal until another candidate may acquire the lease.

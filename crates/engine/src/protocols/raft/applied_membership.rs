@@ -25,8 +25,8 @@ impl Raft {
     /// all entries of earlier terms are applied (raft-rs, src/raft.rs, has_pending_conf), but TiKV doesn't.
     pub(super) fn may_change_members_early(&self, fx: &Fx<'_>) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
-        let Settings { etcd_edge_cases, apply_changes_on_commit, reconfig_check, .. } = *fx.settings;
-        let is_allowed = etcd_edge_cases && apply_changes_on_commit && reconfig_check != ReconfigCheck::Tikv;
+        let Settings { etcd_rules, apply_changes_on_commit, reconfig_check, .. } = *fx.settings;
+        let is_allowed = etcd_rules && apply_changes_on_commit && reconfig_check != ReconfigCheck::Tikv;
         is_allowed && self.commit_index + 1 >= leader.term_start_index
     }
 

@@ -72,7 +72,7 @@ impl Raft {
         }
         fx.because(rules::COUNT_REPLY);
         // The libraries also count a pre-vote that was granted for the current term (raft-rs, src/raft.rs, step).
-        let needs_next_term = granted && !fx.settings.etcd_edge_cases;
+        let needs_next_term = granted && !fx.settings.etcd_rules;
         let is_stale = if needs_next_term { term != self.current_term + 1 } else { term < self.current_term };
         if is_stale {
             return fx.ignore(reason::STALE_REPLY);

@@ -38,7 +38,6 @@ impl Settings {
             delay_votes_after_restart: false,
             wait_for_install: false,
             pause_for_snapshot: false,
-            etcd_edge_cases: false,
             reconfig_check: ReconfigCheck::None,
             after_timeout_now: AfterTimeoutNow::KeepLease,
             trailing_entries: 0,
@@ -82,7 +81,6 @@ impl Settings {
             trailing_entries: 5_000,
             wait_for_install: true,
             pause_for_snapshot: true,
-            etcd_edge_cases: true,
             ..Settings::paper()
         }
     }
@@ -140,7 +138,6 @@ impl Settings {
             reconfig_check: ReconfigCheck::None,
             piggyback_commit: false,
             after_timeout_now: AfterTimeoutNow::StepDown,
-            etcd_edge_cases: false,
             learner_first: true,
             ..Settings::tikv()
         }

@@ -142,7 +142,7 @@ impl Raft {
         if has_advanced {
             // The libraries send TimeoutNow only when the target catches up, and before they apply any membership
             // change that this reply commits (raft-rs, src/raft.rs, handle_append_response).
-            if fx.settings.etcd_edge_cases && self.maybe_send_timeout_now(from, fx) {
+            if fx.settings.etcd_rules && self.maybe_send_timeout_now(from, fx) {
                 fx.because(rules::LEADER_COMMIT);
             }
             self.advance_commit(fx);
@@ -151,7 +151,7 @@ impl Raft {
         {
             self.send_append(from, fx);
         }
-        if !fx.settings.etcd_edge_cases {
+        if !fx.settings.etcd_rules {
             self.maybe_send_timeout_now(from, fx);
         }
         self.promote_if_caught_up(from, fx);

@@ -137,7 +137,7 @@ impl Protocol for Raft {
         if self.is_installing_snapshot() && fx.settings.switches.contains(Switch::IgnoreMessagesDuringInstall) {
             return fx.ignore(reason::INSTALLING_SNAPSHOT);
         }
-        if fx.settings.etcd_edge_cases && message.is_reply() && !self.members().all_nodes().contains(from) {
+        if fx.settings.etcd_rules && message.is_reply() && !self.members().all_nodes().contains(from) {
             // The libraries drop it before they look at its term (raft-rs, src/raw_node.rs, step).
             return fx.ignore(reason::NOT_A_MEMBER);
         }

@@ -38,6 +38,7 @@ pub struct Settings {
     /// - Grant no new vote in a term whose leader is known.
     /// - Pick a new election timeout only when the role or term changes.
     /// - Persist before sending, except on the leader.
+    /// - Handle the rare cases that docs/raft-rs.md lists.
     pub etcd_rules: bool,
     /// Behave like the etcd server: one loop handles ticks, sends and writes, so a slow disk delays heartbeats (R-6c),
     /// and a starting server skips most of its first election timeout.
@@ -75,9 +76,6 @@ pub struct Settings {
     pub wait_for_install: bool,
     /// The leader sends only heartbeats to a follower until it acknowledges its snapshot (R-31c).
     pub pause_for_snapshot: bool,
-    /// Handle rare cases in elections, transfers and membership changes as etcd-io/raft and raft-rs do. docs/raft-rs.md
-    /// lists them.
-    pub etcd_edge_cases: bool,
     /// A leader steps down once it has heard from no quorum for this long, as in hashicorp/raft (R-21b). 0 disables it.
     pub leader_lease_timeout: Micros,
     /// Followers check at random intervals whether the leader has been silent for this long, as in hashicorp/raft, and
@@ -219,7 +217,6 @@ impl crate::sim::Settings for Settings {
         [22, "piggyback_commit"] piggyback_commit: Bool;
         [23, "delay_votes_after_restart"] delay_votes_after_restart: Bool;
         [24, "after_timeout_now"] after_timeout_now: Choice(AfterTimeoutNow::IDS, AfterTimeoutNow::ALL);
-        [28, "etcd_edge_cases"] etcd_edge_cases: Bool;
         [29, "heartbeat_timeout"] heartbeat_timeout: Duration(0..=24 * HOUR), min_nonzero = MILLISECOND;
         [30, "leader_lease_timeout"] leader_lease_timeout: Duration(0..=24 * HOUR);
         [31, "learner_first"] learner_first: Bool;
@@ -236,6 +233,10 @@ impl crate::sim::Settings for Settings {
 }
 
 impl ProtocolSettings for Settings {
+    fn preset_uses_tcp(preset: &str) -> bool {
+        preset == "etcd"
+    }
+
     fn app_routing(&self) -> Option<Routing> {
         Some(Routing::Redirects)
     }

@@ -73,7 +73,7 @@ impl Raft {
     /// Starts the election timer of a server that has just become a voter. In etcd-io/raft and raft-rs, non-voters
     /// count ticks too, so part of the timeout may already have passed (raft-rs, src/raft.rs, tick_election).
     pub(super) fn start_election_timer_as_voter(&mut self, fx: &mut Fx<'_>) {
-        if !fx.settings.etcd_edge_cases {
+        if !fx.settings.etcd_rules {
             return self.restart_election_timer(fx);
         }
         let (timeout, reset_at) = (self.randomize_timeout(fx), self.election_timer_reset_at);

@@ -47,7 +47,7 @@ impl Raft {
         }
         leader.transfer_target = Some(target);
         fx.set_timer(Timer::Transfer, fx.settings.minimum_election_timeout());
-        if fx.settings.etcd_edge_cases && fx.settings.check_quorum && fx.settings.leader_lease_timeout == 0 {
+        if fx.settings.etcd_rules && fx.settings.check_quorum && fx.settings.leader_lease_timeout == 0 {
             // The libraries use one tick counter for both timeouts (raft-rs, src/raft.rs, handle_transfer_leader).
             fx.set_timer(Timer::QuorumCheck, fx.settings.minimum_election_timeout());
         }

@@ -78,7 +78,7 @@ impl Raft {
         let grant = Message::RequestVoteReply { term: self.current_term, granted: true, commit: (0, 0) };
         // Granting a vote resets the election timer, which gives the candidate time to win.
         self.extend_election_timer(fx);
-        if fx.settings.etcd_edge_cases && self.leader().is_some() {
+        if fx.settings.etcd_rules && self.leader().is_some() {
             // The libraries use one tick counter for both timeouts (raft-rs, src/raft.rs, step).
             restart_stickiness(fx);
         }

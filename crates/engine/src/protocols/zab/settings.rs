@@ -34,8 +34,6 @@ pub struct ZabSettings {
     pub log_retention: u32,
     /// Number of committed transactions that the leader also keeps in memory. It reads older ones from the log on disk.
     pub memory_retention: u32,
-    /// The leader can read only completed writes from its log on disk. Otherwise it also reads those still in progress.
-    pub durable_log_only: bool,
     /// The highest zxid counter in an epoch. Exceeding it forces a new election.
     pub counter_limit: u32,
     /// Send votes in an older release's format, as some servers do during a rolling upgrade.
@@ -61,7 +59,6 @@ impl ZabSettings {
             weighted_servers: 0,
             log_retention: 500,
             memory_retention: 500,
-            durable_log_only: true,
             counter_limit: u32::MAX,
             old_format: false,
             switches: Switches::default(),
@@ -135,7 +132,6 @@ impl Settings for ZabSettings {
         [11, "old_format"] old_format: Bool;
         [13, "memory_kept"] memory_retention: Count(0..=100_000);
         [14, "members"] initial_voters: Count(0..=MAX_NODES as u64);
-        [15, "durable_log_only"] durable_log_only: Bool;
     }
 }
 

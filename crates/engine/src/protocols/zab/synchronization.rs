@@ -89,7 +89,7 @@ impl Zab {
         let log = &self.disk.history[start.min(committed)..committed];
         let memory = &log[log.len().saturating_sub(fx.settings.memory_retention as usize)..];
         // A quorum of followers can commit a transaction before the leader's own write of it has completed.
-        let first_pending = self.pending_writes.front().filter(|_| fx.settings.durable_log_only);
+        let first_pending = self.pending_writes.front();
         let durable_len = first_pending.map_or(log.len(), |&(_, zxid)| log.partition_point(|txn| txn.zxid < zxid));
         // With nothing in memory, the log on disk is useful only if it has every committed transaction.
         let log = if memory.is_empty() && durable_len < log.len() { &[] } else { &log[..durable_len] };

@@ -28,8 +28,6 @@ pub(super) struct LossDetector {
     regained_at: Micros,
     /// How far that loss had been noticed, if the leader then carried on without an election.
     before_recovery: Option<State>,
-    /// Whether any leader was lost without being stopped or cut off.
-    pub has_lost_healthy_leader: bool,
 }
 
 impl LossDetector {
@@ -98,7 +96,6 @@ impl LossDetector {
         }
         self.state = State::Unnoticed;
         self.lost = Mark::now(sim);
-        self.has_lost_healthy_leader |= !has_failed;
         let resigns = seen.is_some_and(|it| it.means == Means::SteppedDown(StepDownCause::Ordered));
         if has_failed || resigns && sim.node(leader).role() != Role::Candidate {
             return None;

@@ -110,11 +110,6 @@ impl<'a> Facts<'a> {
         end_of_wait(list, kind, nodes, from)
     }
 
-    /// Whether `detected` has had to judge the loss of a leader that was neither stopped nor cut off.
-    pub(crate) fn has_watched_healthy_leader_fall(self) -> bool {
-        self.kernel.facts.transitions.as_ref().is_some_and(|tracker| tracker.detector.has_lost_healthy_leader)
-    }
-
     /// Kafka's in-sync replicas, according to the controller. `None` in other algorithms.
     pub fn isr(self) -> Option<NodeSet> {
         match self.sim.service_record()? {

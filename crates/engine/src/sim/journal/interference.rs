@@ -146,7 +146,7 @@ impl Kernel {
             let cut = both_ways.filter(|it| it.effect == Effect::Cut).rev().max_by_key(|it| it.until);
             return self.impair((from, to), Effect::Backoff, cut.and_then(|it| it.fault.clone()), delay, until);
         }
-        let loses_acks = self.network.config.tcp && self.network.drops_everything(to, from);
+        let loses_acks = self.network.config.is_tcp() && self.network.drops_everything(to, from);
         let fault = if loses_acks { self.cause_of_packet_loss(to, from) } else { self.cause_of_packet_loss(from, to) };
         self.impair((from, to), Effect::Resent, fault, delay, until);
     }

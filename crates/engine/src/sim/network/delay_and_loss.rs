@@ -20,11 +20,28 @@ pub struct NetworkConfig {
     pub duplicate: u32,
     /// Bounds of the disk write latency. `(0, 0)` makes writes instant.
     pub disk_latency: (Micros, Micros),
-    /// Whether all the protocol's messages travel over TCP, whichever `Transport` the protocol asks for.
-    pub tcp: bool,
+    pub transport: NetworkTransport,
+    /// Whether `NetworkTransport::Auto` means TCP. A scenario sets this when it opens.
+    pub preset_uses_tcp: bool,
+}
+
+/// How the protocol's messages travel.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum NetworkTransport {
+    /// Each link uses the `Transport` that the protocol asks for, and works again as soon as it heals.
+    Datagram,
+    Tcp,
+    /// As the protocol's preset says.
+    Auto,
 }
 
 impl NetworkConfig {
+    /// Whether all the protocol's messages travel over TCP, whichever `Transport` the protocol asks for.
+    #[inline]
+    pub fn is_tcp(&self) -> bool {
+        self.transport == NetworkTransport::Tcp || self.transport == NetworkTransport::Auto && self.preset_uses_tcp
+    }
+
     /// The key of the `loss` setting.
     pub const LOSS_KEY: u8 = 3;
     pub(crate) const LATENCY_KEY: u8 = 0;
@@ -41,7 +58,8 @@ impl Default for NetworkConfig {
             loss: 0,
             duplicate: 0,
             disk_latency: (0, 0),
-            tcp: false,
+            transport: NetworkTransport::Auto,
+            preset_uses_tcp: false,
         }
     }
 }
@@ -56,7 +74,10 @@ impl Settings for NetworkConfig {
         [3, "loss"] loss: Probability;
         [4, "duplicate"] duplicate: Probability;
         [5, "disk"] disk_latency: Range(DISK_LATENCY_BOUNDS);
-        [6, "transport"] tcp: Choice(&["default", "tcp"], [false, true]);
+        [6, "transport"] transport: Choice(
+            &["datagram", "tcp", "auto"],
+            [NetworkTransport::Datagram, NetworkTransport::Tcp, NetworkTransport::Auto]
+        );
     }
 }
 
@@ -113,7 +134,7 @@ impl Link {
                     return Delivery::Stalled;
                 }
                 let arrives_at = now + sample_latency(&mut self.rng, latency, config);
-                if !config.tcp && self.rng.bernoulli(loss) {
+                if !config.is_tcp() && self.rng.bernoulli(loss) {
                     return Delivery::Resent(self.arrive_in_order(arrives_at + MIN_RTO, config));
                 }
                 Delivery::Arrives(self.arrive_in_order(arrives_at, config))
@@ -123,7 +144,7 @@ impl Link {
 
     /// Over TCP, no two messages share an arrival time, so their order never depends on the event queue's.
     fn arrive_in_order(&mut self, earliest: Micros, config: &NetworkConfig) -> Micros {
-        self.last_arrival = earliest.max(self.last_arrival + Micros::from(config.tcp));
+        self.last_arrival = earliest.max(self.last_arrival + Micros::from(config.is_tcp()));
         self.last_arrival
     }
 }

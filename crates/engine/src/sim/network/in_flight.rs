@@ -308,7 +308,7 @@ impl Kernel {
         let flight = &mut self.flights[index as usize];
         flight.arrives_at = at;
         flight.state = FlightState::InFlight;
-        if self.network.config.tcp {
+        if self.network.config.is_tcp() {
             // An old entry for the same time would let the message overtake earlier ones.
             flight.min_sequence = self.queue.next_sequence();
         }

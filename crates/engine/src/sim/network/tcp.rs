@@ -35,7 +35,7 @@ pub(super) struct Backoff {
 impl Network {
     /// Whether a link uses TCP. The store's links never do.
     pub fn uses_tcp(&self, from: ProcessId, to: ProcessId) -> bool {
-        self.config.tcp && from != ProcessId::Store && to != ProcessId::Store
+        self.config.is_tcp() && from != ProcessId::Store && to != ProcessId::Store
     }
 
     /// Whether a cut stops the messages in this direction, or TCP's acknowledgments of them.
@@ -146,7 +146,7 @@ impl Kernel {
     pub(crate) fn release_backlog(&mut self, from: ProcessId, to: ProcessId) {
         for index in self.flights_on_link(from, to, FlightState::Stalled) {
             let message = self.flights[index as usize].message;
-            let delay = if self.network.config.tcp { self.injected_delay(&message) } else { 0 };
+            let delay = if self.network.config.is_tcp() { self.injected_delay(&message) } else { 0 };
             let at = self.network.reserve_arrival(from, to, self.now + delay);
             self.flights[index as usize].departed_at = self.now;
             self.reschedule(index, at);
@@ -166,7 +166,7 @@ impl Kernel {
     /// Tells `to` that a running peer has closed the connection. TCP keeps trying across a cut, so that the receiver never
     /// takes later messages for a stream without gaps.
     pub(crate) fn send_reset(&mut self, from: ProcessId, to: ProcessId) {
-        if self.network.config.tcp && self.network.is_cut(from, to) {
+        if self.network.config.is_tcp() && self.network.is_cut(from, to) {
             self.back_off(from, to, true);
         }
         self.send_link_change(from, to, false);

@@ -34,7 +34,7 @@ impl<P: Protocol> World<P> {
             self.kernel.record(process, EventKind::Started { incarnation });
             self.kernel.set_impaired((process, process), Effect::Stopped, false);
         }
-        if self.kernel.network.config.tcp {
+        if self.kernel.network.config.is_tcp() {
             // The peers' backlogs belong to connections that the new process doesn't have.
             for peer in self.kernel.topology.processes() {
                 self.discard_messages(process, peer, false);

@@ -160,7 +160,7 @@ impl<P: Protocol> World<P> {
 
     fn send(&mut self, slot: usize, to: ProcessId, message: P::Message) {
         let from = self.kernel.topology.process_at(slot);
-        let transport = if self.kernel.network.config.tcp {
+        let transport = if self.kernel.network.config.is_tcp() {
             self.replace_stalled_connection(from, to);
             Transport::Connection
         } else {

@@ -9,9 +9,7 @@ use crate::sim::{InvariantChecker, Kernel, ProcessId, Request, RequestId, Respon
 impl<P: Protocol> World<P> {
     pub(super) fn initialize_system(&mut self) {
         let app = self.config.app.zip(self.config.settings.app_routing());
-        let waits_for_checks = self.config.settings.proxy_waits_for_checks();
-        self.kernel.app =
-            app.map(|(config, routing)| Box::new(App::new(config, routing, waits_for_checks, self.config.nodes)));
+        self.kernel.app = app.map(|(config, routing)| Box::new(App::new(config, routing, self.config.nodes)));
         self.kernel.system = system::hooks().filter(|_| app.is_some() || self.config.workload.job.charges_customers());
     }
 }

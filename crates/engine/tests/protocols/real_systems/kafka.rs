@@ -25,7 +25,6 @@ fn restarted_controller_notices_that_the_leader_restarted_too() {
             let run = kafka(preset, "", &script, 100);
             assert_eq!((run.leader_history(), run.number("lost_writes")), (vec![1, 2], 0), "{preset}: {script}");
             assert_eq!(run.node_fields(1, ["epoch", "log"]), ["2", "1 1 1"], "{preset}: {script}");
-            assert_eq!(kafka(preset, "durable_registrations: false", &script, 100).number("lost_writes"), 3);
         }
     }
 }
@@ -36,11 +35,9 @@ fn restarted_controller_does_not_appoint_a_fenced_broker() {
     let script = "{ at: 5s, crash: 2 }, { at: 5s, crash: 3 }, { at: 30s, crash: 1 }, { at: 60s, restart: 2 },
         { at: 100s, crash: S1 }, { at: 101s, restart: S1 }, { at: 130s, restart: 1 }";
     for preset in PRESETS {
-        let offline = kafka(preset, "bump_epoch_on_shrink: false", script, 129);
+        let offline = kafka(preset, "through_zookeeper: false", script, 129);
         assert_eq!([offline.get("servers.0.leader"), offline.get("servers.0.epoch")], ["null", "2"], "{preset}");
         assert_eq!(kafka(preset, "", script, 131).nodes_with_role("leader"), [1], "{preset}");
-        let forgetful = kafka(preset, "durable_registrations: false, bump_epoch_on_shrink: false", script, 129);
-        assert_eq!(forgetful.get("servers.0.epoch"), "4", "{preset}");
     }
 }
 
@@ -73,11 +70,9 @@ fn controlled_shutdown_does_not_block_writes() {
             assert_eq!((run.assert_no_violations().leader_history(), run.number("requests.written")), (leaders, 1));
             assert_eq!(run.get("servers.0.in_sync"), isr);
             assert!(run.number("leaderless_us") < SECOND / 10);
-            assert_eq!(
-                kafka(preset, "periodic_checks: false", &script, 14).get("servers.0.in_sync"),
-                "1 2 3",
-                "it registers at once"
-            );
+            if preset != "kafka_4" {
+                assert_eq!(kafka(preset, "", &script, 14).get("servers.0.in_sync"), "1 2 3", "it registers at once");
+            }
             assert_eq!(kafka(preset, "controlled_shutdown: false", &script, 11).number("requests.written"), 0);
         }
     }
@@ -96,26 +91,23 @@ fn broker_rejoins_one_session_timeout_after_its_controlled_shutdown() {
 #[test]
 fn leader_does_not_ask_to_add_a_fenced_follower() {
     let script = "{ at: 5s, cut: { from: 3, to: S1 } }, { at: 95s, heal: true }";
-    for preset in REAL_PRESETS {
+    for preset in PRESETS {
         assert_eq!(kafka(preset, "", script, 90).sent_count("alter_isr"), 0, "{preset}");
         let healed = kafka(preset, "", script, 98);
         assert_eq!((healed.sent_count("alter_isr"), healed.get("servers.0.in_sync")), (1, "1 2 3".into()), "{preset}");
-        let eager = kafka(preset, "skip_fenced_followers: false, bump_epoch_on_shrink: false", script, 90);
-        assert!(eager.sent_count("alter_isr") > 90, "{preset}");
     }
 }
 
 /// Kafka 4.1's `QuorumController` looks for stale brokers every 1,125 ms, and for preferred leaders every 300 s.
 #[test]
 fn kafka_4_checks_on_a_schedule_from_the_start_of_the_controller() {
-    let takeovers = |settings, earlier: &str| {
-        let run =
-            kafka("kafka_4", settings, &format!("{earlier} {{ at: 250s, crash: 1 }}, {{ at: 270s, restart: 1 }}"), 600);
+    let takeovers = |preset, earlier: &str| {
+        let run = kafka(preset, "", &format!("{earlier} {{ at: 250s, crash: 1 }}, {{ at: 270s, restart: 1 }}"), 600);
         [1, 2].map(|index| run.number(&format!("leaders.{index}.from_us")) / (SECOND / 10))
     };
-    assert_eq!(takeovers("", ""), [2_598, 3_000]);
-    assert_eq!(takeovers("", "{ at: 49s, crash: S1 }, { at: 50s, restart: S1 },"), [2_592, 3_500]);
-    assert_eq!(takeovers("periodic_checks: false", ""), [2_590, 5_590]);
+    assert_eq!(takeovers("kafka_4", ""), [2_598, 3_000]);
+    assert_eq!(takeovers("kafka_4", "{ at: 49s, crash: S1 }, { at: 50s, restart: S1 },"), [2_592, 3_500]);
+    assert_eq!(takeovers("kraft", ""), [2_590, 5_590]);
 }
 
 /// Fencing doesn't remove a broker from Kafka 4.1's `BrokerHeartbeatTracker`.

@@ -129,12 +129,3 @@ fn diverged_node_loses_the_writes_of_every_primary_since_the_fork() {
     let faults = [PREFER_N2, "0s, isolate: 1", "40s, rejoin: 1", "20s, resign: 2", "20s, crash: 2", "0s, crash: 3"];
     trials(ASYNCHRONOUS, &faults).end_with(&[1]).span(47..=57, |run| run.number("promotions.2.unreplicated_us"));
 }
-
-#[test]
-fn track_lifecycle_turns_off_all_three_rules() {
-    let off = "track_lifecycle: false";
-    trials(off, OLD_PRIMARY_SURVIVES).have(SECOND_LOSES_WRITES, "false");
-    overlapping_trials(off, LONG_PAUSE).lose_writes(false);
-    trials(off, SWITCHOVER_WITHOUT_N2).promote_after(10..=10);
-    trials(&format!("{FAILSAFE}, {off}"), RESTART_WITHOUT_ETCD).end_with(&[1]);
-}

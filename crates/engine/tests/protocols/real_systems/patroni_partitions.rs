@@ -167,11 +167,6 @@ fn failsafe_list_omits_a_node_whose_member_key_has_expired() {
     trials(FAILSAFE, &["0s, crash: 3", "45s, crash: 1", "0s, crash: 2", "1s, restart: 3"]).end_with(&[]);
 }
 
-#[test]
-fn without_track_replicas_a_replica_that_was_cut_off_can_win() {
-    trials("track_replicas: false", &[PRIMARY_FROM_N2, "25s, crash: 1"]).end_with(&[2, 3]);
-}
-
 /// The Lab runs without checks.
 #[test]
 fn databases_are_simulated_without_invariant_checks() {

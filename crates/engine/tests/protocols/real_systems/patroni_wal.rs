@@ -55,9 +55,8 @@ impl Cluster {
 
 #[test]
 fn unreplicated_write_stays_on_the_old_primary_until_it_is_rewound_or_wiped() {
-    for (track_lifecycle, use_pg_rewind) in [(true, false), (true, true), (false, false)] {
-        let mut cluster =
-            Cluster::new(LeaseSettings { track_lifecycle, use_pg_rewind, lag_bytes: 100, ..LeaseSettings::patroni() });
+    for use_pg_rewind in [false, true] {
+        let mut cluster = Cluster::new(LeaseSettings { use_pg_rewind, lag_bytes: 100, ..LeaseSettings::patroni() });
         assert_eq!(cluster.write(N2), None);
         let kept = cluster.write(N1).unwrap();
         assert_eq!(cluster.copies(kept), [true, false]);
@@ -69,7 +68,7 @@ fn unreplicated_write_stays_on_the_old_primary_until_it_is_rewound_or_wiped() {
 
         let later = cluster.write(N2).unwrap();
         cluster.inject(Fault::Restart(Target::Process(N1)), 5);
-        let is_stuck = track_lifecycle && !use_pg_rewind;
+        let is_stuck = !use_pg_rewind;
         let n1 = cluster.n1();
         assert_eq!([n1.is_diverged, n1.has_lost_writes, n1.streams_from.is_none()], [is_stuck; 3]);
         assert_eq!(cluster.copies(kept), [true, true]);

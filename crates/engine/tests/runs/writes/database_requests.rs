@@ -41,7 +41,7 @@ fn a_synchronous_primary_confirms_nothing_that_a_failover_loses() {
 }
 
 #[test]
-fn without_the_setting_every_write_is_refused() {
-    let player = run("accept_requests: false", "{at: 25s, request: x=1, to: 1}", 26);
-    assert_eq!(outcomes(player.sim()), [RequestOutcome::Rejected]);
+fn compare_wal_selects_patroni_in_any_preset() {
+    let file = "{algorithm: lease, nodes: 3, settings: {compare_wal: true}, script: [{at: 5s, request: x=1}]}";
+    assert_eq!(conclave_test_support::run_summary::play(file, 6_000).number("requests.written"), 1);
 }

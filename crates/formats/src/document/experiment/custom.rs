@@ -9,7 +9,6 @@ use crate::syntax::to_json_line;
 use crate::syntax::url_tokenizer::percent_encode;
 use conclave_engine::lab::Metric;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::is_legacy_setting;
 use conclave_engine::sim::{
     Field, FieldKind, MAX_NODES, MILLISECOND, NetworkConfig, PauseConfig, Settings, Value, WorkloadConfig,
 };
@@ -117,8 +116,6 @@ impl CustomExperiment {
         add("wires", NetworkConfig::FIELDS);
         add("pauses", PauseConfig::FIELDS);
         add("work", &WorkloadConfig::FIELDS[..WorkloadConfig::FIRST_INVOICE_FIELD]);
-        let is_legacy = |path: &str| path.strip_prefix("settings.").is_some_and(is_legacy_setting);
-        parameters.retain(|(path, ..)| *path == self.vary || !is_legacy(path));
         if let Some(other) = self.b.as_ref().and_then(|(algorithm, _)| Algorithm::by_id(algorithm)) {
             // Keep only the settings that both algorithms have.
             let has_setting = |id: &str| other.fields().iter().any(|field| field.id == id);

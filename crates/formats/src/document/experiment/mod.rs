@@ -11,7 +11,7 @@ use super::fields::{BoundedInt, expect_integer, expect_list, expect_str, strip_z
 use super::from_json::field_names;
 use super::kind::DocumentKind;
 use super::parse::parse_document_with;
-use super::scenario::script::line_entries;
+use super::scenario::script::{dropped_entries, line_entries};
 use super::scenario::triggers::WAIT_FIELD;
 use super::scenario::{parse_recording, report_scenario_error};
 use super::schema::{ExperimentDocument, ScenarioDocument, VariantDocument};
@@ -292,8 +292,7 @@ fn parse_plan(document: &Located<'_>, scenario: &Scenario, errors: &mut ErrorLis
     if let Some(input) = document.child("since") {
         plan.since = match &input.json.value {
             Value::String(text) if normalize_name(text) == "start" => MeasureFrom::Start,
-            _ if scenario.script.is_empty() => return errors.report(&input, t!("error-since-without-script")),
-            _ => MeasureFrom::Entry(expect_integer(&input, 0, scenario.script.len() as u64 - 1, errors)? as usize),
+            _ => parse_since(&input, &dropped_entries(&document.child("base")?, scenario), scenario, errors)?,
         };
     }
     if let Some(input) = document.child("until") {
@@ -311,6 +310,22 @@ fn parse_plan(document: &Located<'_>, scenario: &Scenario, errors: &mut ErrorLis
         plan.kind_mask = parse_message_mask(&input, scenario, errors)?;
     }
     Some(plan)
+}
+
+/// Parses the position of a script entry as the file counts it, which includes the `dropped` entries.
+fn parse_since(
+    input: &Located<'_>,
+    dropped: &[usize],
+    scenario: &Scenario,
+    errors: &mut ErrorList,
+) -> Option<MeasureFrom> {
+    let Some(last) = (scenario.script.len() + dropped.len()).checked_sub(1) else {
+        return errors.report(input, t!("error-since-without-script"));
+    };
+    let written = expect_integer(input, 0, last as u64, errors)? as usize;
+    let index = written - dropped.partition_point(|&index| index < written);
+    let last_kept = scenario.script.len().checked_sub(1);
+    Some(last_kept.map_or(MeasureFrom::Start, |last| MeasureFrom::Entry(index.min(last))))
 }
 
 /// Parses the list of message types that the experiment counts. Bit `i` of the result stands for message kind `i`.

@@ -1,5 +1,6 @@
 //! Parses the `show` section of an experiment file, which affects the plot but not the results.
 
+use crate::document::RetiredNames;
 use crate::document::{ErrorList, Located, ValueError, parse_duration, parse_probability, unknown_name_message};
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::lab::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints, formulas};
@@ -62,7 +63,12 @@ pub fn parse_plot_options(input: &Located<'_>, errors: &mut ErrorList) -> Displa
         log_y: raw.log_y,
         highlighted: raw.ours,
         references: raw.references.into_iter().map(|ParsedReference(reference)| reference).collect(),
-        adjustable: raw.knobs.into_iter().map(knob).collect(),
+        adjustable: raw
+            .knobs
+            .into_iter()
+            .filter(|knob| !RetiredNames::default().add_path(&knob.path))
+            .map(knob)
+            .collect(),
         notes: raw.notes,
     }
 }

@@ -105,7 +105,7 @@ fn top_level_field(name: &str) -> Value {
             json!({ "type": ["array", "string"] }),
         ),
         "wires" => (
-            "`latency` (10 to 20 ms by default), `loss` and `duplicate` for all links, and the `disk` write latency. `tail` adds latency spikes, with a `probability` and a `latency`. `transport: tcp` resends lost packets.",
+            "`latency` (10 to 20 ms by default), `loss` and `duplicate` for all links, and the `disk` write latency. `tail` adds latency spikes, with a `probability` and a `latency`. `transport` is `tcp`, which resends lost packets, or `datagram`. By default, it follows the preset.",
             reference("network"),
         ),
         "pauses" => (
@@ -172,7 +172,7 @@ fn app() -> Value {
     ];
     let preset = json!({ "enum": AppConfig::PRESETS.iter().map(|(name, _)| name).collect::<Vec<_>>() });
     let mut group = Object::default();
-    group.add("preset", described("The values to start from. `kafka` has those of Kafka's producer.", preset.clone()));
+    group.add("preset", described("The values to start from. `kafka` has those of Kafka's producer, and is the default in Kafka.", preset.clone()));
     for (field, description) in AppConfig::FIELDS.iter().zip(descriptions) {
         let mut schema = setting(field, &Words::for_algorithm(""));
         schema["description"] = description.into();

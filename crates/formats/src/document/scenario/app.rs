@@ -7,19 +7,21 @@ use crate::document::fields::expect_str;
 use crate::document::setting_values::parse_setting_group;
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::scenarios::{Scenario, normalize_name};
-use conclave_engine::sim::{self, AppConfig, Settings, field_by_id};
+use conclave_engine::sim::{self, AppConfig, Routing, Settings, field_by_id};
 use conclave_text::t;
-
-const KAFKA_PRESET: &str = "kafka";
 
 /// Call this after the algorithm's settings have been parsed.
 pub(super) fn parse_app(input: &Located<'_>, scenario: &mut Scenario, errors: &mut ErrorList) {
     scenario.app = match input.json.value {
-        Value::Bool(has_app) => has_app.then(AppConfig::default),
+        Value::Bool(has_app) => has_app.then(|| default_app(scenario)),
         Value::String(_) => parse_preset(input, errors),
         _ => {
-            let mut app = input.child("preset").and_then(|name| parse_preset(&name, errors)).unwrap_or_default();
+            let preset = input.child("preset").and_then(|name| parse_preset(&name, errors));
+            let mut app = preset.unwrap_or_else(|| default_app(scenario));
             parse_setting_group(&mut app, input, &["preset"], errors);
+            if preset.is_none() && input.child("retries").is_none() {
+                app.limit_retries();
+            }
             // Kafka refuses this too, whereas its default gives way to `acks=1` (ProducerConfig.java).
             if let Some(idempotence) = input.child("idempotence")
                 && app.is_idempotent
@@ -30,6 +32,11 @@ pub(super) fn parse_app(input: &Located<'_>, scenario: &mut Scenario, errors: &m
             Some(app)
         }
     };
+}
+
+/// Kafka's app is its own producer.
+fn default_app(scenario: &Scenario) -> AppConfig {
+    if scenario.app_routing() == Some(Routing::Metadata) { AppConfig::kafka_producer() } else { AppConfig::default() }
 }
 
 fn parse_preset(input: &Located<'_>, errors: &mut ErrorList) -> Option<AppConfig> {
@@ -48,16 +55,14 @@ fn has_acks_1(scenario: &Scenario) -> bool {
     field.and_then(|field| scenario.setting(field.key)) == Some(sim::Value::Bool(false))
 }
 
-pub(super) fn app_to_json(app: AppConfig) -> Json {
-    let producer = AppConfig::kafka_producer();
-    if app == AppConfig::default() {
+pub(super) fn app_to_json(app: AppConfig, scenario: &Scenario) -> Json {
+    if app == default_app(scenario) {
         return true.into();
     }
-    if app == producer {
-        return KAFKA_PRESET.into();
+    let (name, preset) = AppConfig::PRESETS[usize::from(app.is_idempotent)];
+    let changes = settings_changed_from(&preset(), &app).collect::<Vec<_>>();
+    if default_app(scenario) == AppConfig::default() {
+        return changes.into();
     }
-    if !app.is_idempotent {
-        return settings_changed_from(&AppConfig::default(), &app).collect();
-    }
-    [Member::new("preset", KAFKA_PRESET)].into_iter().chain(settings_changed_from(&producer, &app)).collect()
+    [vec![Member::new("preset", name)], changes].concat().into()
 }

@@ -6,6 +6,7 @@ use super::targets::parse_process_key;
 use crate::document::fields::expect_bool;
 use crate::document::setting_values::expect_setting_value;
 use crate::document::{ErrorList, Located, aliases, expect_integer, expect_list};
+use crate::document::retired_key;
 use crate::syntax::parser::{Member, Value};
 use conclave_engine::scenarios::{InitialState, parse_process};
 use conclave_engine::sim::{DataValue, ProcessId};
@@ -46,6 +47,7 @@ fn parse_state(
         let setting = context.algorithm.fields().iter().find(|setting| aliases::means(&field.name, setting.id));
         match setting {
             _ if field.name == "down" => initial.down = expect_bool(&input, errors).unwrap_or(false),
+            None if retired_key(context.algorithm, &field.name).is_some() => {}
             Some(setting) => {
                 initial.settings.extend(expect_setting_value(setting, &input, errors).map(|value| (setting.key, value)))
             }

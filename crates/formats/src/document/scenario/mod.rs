@@ -32,6 +32,7 @@ use super::schema::ScenarioDocument;
 use super::search_goal::{FAULTS_KEY, parse_fault_list};
 use super::setting_values::{expect_setting_value, parse_setting_group};
 use super::units::DurationValue;
+use crate::document::retired_settings::{RetiredNames, retired_key};
 use crate::syntax::parser::{Json, Value};
 use action_parser::ActionContext;
 use conclave_engine::playback::Recording;
@@ -249,6 +250,7 @@ fn parse_single_run(document: &Located<'_>, errors: &mut ErrorList) -> Option<Re
     let actions = document.with_child("interventions", &raw.interventions);
     let actions = actions.map(|list| script::parse_user_actions(&list, context, errors)).unwrap_or_default();
     scenario.labels = labels;
+    RetiredNames::default().take_from(&mut scenario);
     triggers::check_transitions(document, &scenario, errors);
     Some(Recording { scenario, actions })
 }
@@ -303,7 +305,11 @@ fn parse_settings(input: &Located<'_>, scenario: &mut Scenario, errors: &mut Err
     }
     let known: Vec<&str> = ["preset"].into_iter().chain(fields.iter().map(|field| field.id)).collect();
     let hint = |name: &str| misplaced_names::setting_hint(name, scenario.algorithm);
-    if !expect_fields_with_hint(input, &known, hint, errors) {
+    let mut current = input.json.clone();
+    if let Value::Map(members) = &mut current.value {
+        members.retain(|member| retired_key(scenario.algorithm, &member.name).is_none());
+    }
+    if !expect_fields_with_hint(&Located { json: &current, path: input.path.clone() }, &known, hint, errors) {
         return;
     }
     if let Some(preset) = input.child("preset")

@@ -7,9 +7,10 @@ use crate::document::did_you_mean::synonyms;
 use crate::document::did_you_mean::{closest_name, format_unknown_name};
 use crate::document::setting_values::expect_duration;
 use crate::document::{
-    ErrorList, Located, ValueError, duration_to_string, expect_integer, expect_list, parse_duration,
+    ErrorList, Located, ValueError, duration_to_string, expect_integer, expect_list, parse_duration, retired_notice,
 };
 use crate::figure_rules::{FigureError, MAX_CAPTIONS};
+use crate::document::retired_settings::{RetiredNames, drop_from_script};
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::playback::UserAction;
 use conclave_engine::scenarios::{Caption, Condition, Entry, NAMED_CONDITIONS, Scenario, Trigger, normalize_name};
@@ -62,14 +63,27 @@ fn to_entries(trigger: Trigger, actions: Vec<Fault>) -> impl Iterator<Item = Ent
 /// The entry of `document` that each of `Scenario::script_lines` comes from. One entry may hold several actions and a caption.
 pub fn line_entries<'a>(document: &Located<'a>, scenario: &Scenario) -> Vec<Located<'a>> {
     let errors = &mut ErrorList::default();
+    let dropped = dropped_entries(document, scenario);
     let mut lines = Vec::new();
+    let mut written = 0;
     let entries = document.non_null_child("script").and_then(|script| expect_list(&script, errors));
     for entry in entries.unwrap_or_default() {
         let alone = Json::list([entry.json.clone()]);
         let (actions, captions) = parse_script(&Located::root(&alone), ActionContext::of(scenario), errors);
-        lines.extend(std::iter::repeat_n(entry, actions.len() + captions.len()));
+        let kept = (written..written + actions.len()).filter(|index| dropped.binary_search(index).is_err()).count();
+        written += actions.len();
+        lines.extend(std::iter::repeat_n(entry, kept + captions.len()));
     }
     lines
+}
+
+/// The positions of the actions in the script of `document` that `scenario` lacks, because they change a retired setting.
+pub fn dropped_entries(document: &Located<'_>, scenario: &Scenario) -> Vec<usize> {
+    let Some(input) = document.non_null_child("script").filter(|it| retired_notice(it.json).is_some()) else {
+        return Vec::new();
+    };
+    let (script, captions) = parse_script(&input, ActionContext::of(scenario), &mut ErrorList::default());
+    drop_from_script(&mut Scenario { script, captions, ..Scenario::new(scenario.algorithm) })
 }
 
 /// The standard names of the conditions that take no argument.
@@ -157,5 +171,6 @@ pub fn parse_user_actions(input: &Located<'_>, context: ActionContext, errors: &
             user_actions.extend(actions.into_iter().map(|fault| UserAction { at, after_steps: after, fault }));
         }
     }
+    RetiredNames::default().take_from_actions(&mut user_actions, context.algorithm);
     user_actions
 }

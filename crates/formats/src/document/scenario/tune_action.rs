@@ -6,6 +6,7 @@ use super::targets::expect_processes;
 use crate::document::did_you_mean::misplaced_names;
 use crate::document::setting_values::{expect_setting_value, find_field};
 use crate::document::{ErrorList, Located, aliases, unknown_name_message};
+use crate::document::retired_key;
 use crate::syntax::parser::Value as JsonValue;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{
@@ -50,6 +51,11 @@ pub fn parse_tune(
         if member.name == disabled_rules::DISABLED_RULES_FIELD {
             let bits = disabled_rules::parse_disabled_rules(&input, context.algorithm, errors);
             changes.extend(bits.map(|bits| (SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(bits))));
+            continue;
+        }
+        // The caller drops this change, once it knows which entries count from it.
+        if let Some(key) = retired_key(context.algorithm, &member.name) {
+            changes.push((SettingScope::Protocol, key, Value::UNSET));
             continue;
         }
         let Some((scope, field)) = find_setting(&aliases::original_path(&member.name), context.algorithm) else {

@@ -70,7 +70,7 @@ impl ScenarioDocument {
             pauses: changed_settings(&scenario.pauses),
             work: changed_settings(&scenario.workload),
             store: changed_settings(&scenario.store),
-            app: scenario.app.map(super::app::app_to_json).unwrap_or_default(),
+            app: scenario.app.map(|app| super::app::app_to_json(app, scenario)).unwrap_or_default(),
             links: list_or_null(links_to_json(&scenario.links, &scenario.labels).into_iter()),
             initial: match scenario.initial.as_slice() {
                 [] => Json::default(),

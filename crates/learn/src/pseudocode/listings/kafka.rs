@@ -19,11 +19,7 @@ const LINES: &[Line] = &[
         .when(&[Started, Noted(ELECTED)]),
     line("controller, on restart:").when(&[Started, If(|s| !s.me.is_node()), Not(&Noted(ELECTED))]),
     line("  load the partition state; controllerEpoch += 1; version += 1; write the state to disk").rules("A-1"),
-    line("  take every broker to be alive for one session timeout")
-        .wordings(&[(
-            On("durable_registrations"),
-            "load the registrations; give each broker one timeout to renew its session, unless it is on disk as ended",
-        )])
+    line("  load the registrations; give each broker one timeout to renew its session, unless it is on disk as ended")
         .rules("A-1"),
     line("controller, on a broker's heartbeat:").when(&[Received("beat")]),
     line("  handle any expired sessions first; then, if it restarted and its old session lives: ignore it")
@@ -39,12 +35,11 @@ const LINES: &[Line] = &[
         .rules("A-13")
         .when(&[Noted(&[NoteKind::LeftElr])]),
     line("  if it wants to shut down: end its session now, as if it had expired")
-        .wordings(&[(On("periodic_checks"), "if it wants to shut down: treat it as dead now, but let its session run out")])
+        .wordings(&[(Preset("kafka_4"), "if it wants to shut down: treat it as dead now, but let its session run out")])
         .requires(On("controlled_shutdown"))
         .rules("A-11")
         .when(&[Rule("A-11")]),
-    line("  otherwise: renew its session")
-        .wordings(&[(On("durable_registrations"), "otherwise: renew its session; if it is new or had ended, write that to disk")])
+    line("  otherwise: renew its session; if it is new or had ended, write that to disk")
         .rules("A-1")
         .when(&[Not(&Reason("its_earlier_life_is_registered")), Not(&Rule("A-11"))])
         .routine()
@@ -54,16 +49,12 @@ const LINES: &[Line] = &[
         .when(&[Noted(ELECTED)])
         .or(&[Reason("nobody_in_sync_lives")])
         .routine(),
-    line("controller, for each broker that it hears from: keep resending the partition state on disk (leader, leaderEpoch, ISR, version)")
-        .wordings(&[(
-            On("skip_fenced_followers"),
-            "controller, for each broker that it hears from: keep resending the partition state on disk and who has a session",
-        )])
+    line("controller, for each broker that it hears from: keep resending the partition state on disk and who has a session")
         .rules("A-1")
         .when(&[Received("beat"), Sent("state")])
         .routine(),
     line("controller, when a session may have expired:")
-        .wordings(&[(AllOf(&[On("periodic_checks"), Off("through_zookeeper")]), "controller, eight times per session timeout:")])
+        .wordings(&[(AllOf(&[Preset("kafka_4"), Off("through_zookeeper")]), "controller, eight times per session timeout:")])
         .when(&[Timer("beat"), If(|s| !s.me.is_node())]),
     line("  remove dead brokers from the ISR, but never its last member")
         .wordings(&[(ELR, "remove dead brokers from the ISR one at a time, even its last member")])
@@ -71,10 +62,10 @@ const LINES: &[Line] = &[
         .routine_unless(isr_changed),
     line("  if the leader is dead: elect a new one").rules("A-2").when(&[Noted(ELECTED)]).shows(expired_leader),
     line("  else if the ISR changed: version += 1; write the state to disk; then send it to all brokers")
-        .wordings(&[(On("bump_epoch_on_shrink"), "else if the ISR changed: leaderEpoch += the number removed; version += 1; write the state to disk; then send it to all brokers")])
+        .wordings(&[(On("through_zookeeper"), "else if the ISR changed: leaderEpoch += the number removed; version += 1; write the state to disk; then send it to all brokers")])
         .rules("A-2")
         .when(&[If(isr_changed), Not(&Noted(ELECTED))]),
-    line("  write to disk that those sessions have ended").requires(On("durable_registrations")).rules("A-2").routine(),
+    line("  write to disk that those sessions have ended").rules("A-2").routine(),
     line("controller, periodically: if the first replica is alive and in the ISR but doesn't lead, elect a leader")
         .requires(On("preferred"))
         .rules("A-3")
@@ -150,12 +141,11 @@ const LINES: &[Line] = &[
         .when(&[Reason("older_decision meant_for_an_earlier_life")])
         .routine(),
     line("  if my epoch has ended: reject waiting fetches")
-        .requires(On("fence_waiting_fetches"))
         .rules("A-8")
         .when(&[Sent("fenced")])
         .routine(),
     line("  if I lead and the epoch rose only because followers died: keep leading in leaderEpoch, and skip the rest")
-        .requires(On("bump_epoch_on_shrink"))
+        .requires(On("through_zookeeper"))
         .rules("A-7")
         .when(&[Noted(&[NoteKind::EpochRaised])]),
     line("  if leader = me: lead in leaderEpoch; if the epoch is new, forget the followers' offsets")
@@ -205,11 +195,7 @@ const LINES: &[Line] = &[
         .rules("A-6")
         .when(&[Sent("alter_isr")])
         .routine(),
-    line("    it has caught up once it has every committed record and all from before my epoch")
-        .wordings(&[(
-            On("skip_fenced_followers"),
-            "it has caught up once it has a session, every committed record and all from before my epoch",
-        )])
+    line("    it has caught up once it has a session, every committed record and all from before my epoch")
         .rules("A-6")
         .when(&[Received("fetch"), Sent("alter_isr")])
         .routine(),

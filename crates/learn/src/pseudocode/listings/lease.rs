@@ -20,11 +20,6 @@ const PATRONI_TIMEOUTS: Requirement = AnyOf(&[On("ttl"), On("loop_wait"), On("re
 const COMPARES_WAL: Requirement = On("compare_wal");
 const SYNCHRONOUS: Requirement = AllOf(&[COMPARES_WAL, On("synchronous_mode")]);
 const FAILSAFE: Requirement = AllOf(&[COMPARES_WAL, On("failsafe_mode")]);
-const TRACKS_REPLICAS: Requirement = AllOf(&[COMPARES_WAL, On("track_replicas")]);
-const LIFECYCLE: Requirement = AllOf(&[TRACKS_REPLICAS, On("track_lifecycle")]);
-const DELAYS: Requirement = AllOf(&[LIFECYCLE, On("track_delays")]);
-const PROBES_STANDBY: Requirement = AllOf(&[SYNCHRONOUS, Off("track_replicas")]);
-const FAILSAFE_LIST: Requirement = AllOf(&[FAILSAFE, TRACKS_REPLICAS]);
 
 const LINES: &[Line] = &[
     line("on start, and on losing the lease: take a new identity")
@@ -34,7 +29,7 @@ const LINES: &[Line] = &[
         .routine(),
     line("every retryPeriod:")
         .wordings(&[
-            (DELAYS, "every retryPeriod, and about every second while my request is unanswered:"),
+            (COMPARES_WAL, "every retryPeriod, and about every second while my request is unanswered:"),
             (RETRIES_QUICKLY, "every retryPeriod, and every second while my renewal is unanswered:"),
             (On("jitter"), "every retryPeriod, plus jitter unless I lead:"),
         ])
@@ -53,9 +48,9 @@ const LINES: &[Line] = &[
     line("  otherwise: Get the lease record").rules("L-1").when(&[Sent("get")]).routine(),
     line("in every Put that names me:").requires(COMPARES_WAL).when(&[If(|s| s.sent_field("put", "holder") > Some(0))]),
     line("  standby ← my standby if it had all my WAL at my last accepted Done, or else none; a Put that raises transitions first resets my standby, to the record's if I am its lastHolder and otherwise to none").requires(SYNCHRONOUS).routine(),
-    line("  failsafeList ← members").requires(FAILSAFE_LIST).routine(),
-    line("  lastHolder ← me").wordings(&[(TRACKS_REPLICAS, "lastHolder ← me; position ← my WAL position")]).routine(),
-    line("on any message from the lease service:").requires(TRACKS_REPLICAS).when(&[Received("record done conflict")]),
+    line("  failsafeList ← members").requires(FAILSAFE).routine(),
+    line("  lastHolder ← me; position ← my WAL position").routine(),
+    line("on any message from the lease service:").requires(COMPARES_WAL).when(&[Received("record done conflict")]),
     line("  members ← the nodes with a member key; drop none if the lease is free, the message is outdated, or it names me and I have its version").rules("L-14").routine(),
     line("on Record(holder, version), unless I lead:")
         .wordings(&[(ROUNDS, "on Record(holder, version):")])
@@ -82,9 +77,9 @@ const LINES: &[Line] = &[
         .rules("L-7")
         .when(&[Reason("lock_delay"), Not(&If(is_outdated))])
         .shows(|s| Some(format!("lockDelay is {}", s.duration_setting("lock_delay")?))),
-    line("  if my database is still shutting down: wait").requires(LIFECYCLE).rules("L-17").when(&[Reason("is_demoting")]),
+    line("  if my database is still shutting down: wait").requires(COMPARES_WAL).rules("L-17").when(&[Reason("is_demoting")]),
     line("  if my data was wiped and not cloned since: release the lease if it names me; wait")
-        .requires(TRACKS_REPLICAS).rules("L-15").when(&[Reason("has_no_data")]),
+        .requires(COMPARES_WAL).rules("L-15").when(&[Reason("has_no_data")]),
     line("  if it names me: skip to the Put below").requires(COMPARES_WAL).when(&[If(names_me), Rule("L-3")]),
     line("  if I am tagged nofailover: wait")
         .requires(AnyOf(&[COMPARES_WAL, OnAnyNode("nofailover")]))
@@ -95,21 +90,19 @@ const LINES: &[Line] = &[
         .rules("L-12")
         .when(&[Reason("not_synchronous")]),
     line("  if I am not the holder and my replica lags too far: wait")
-.wordings(&[(TRACKS_REPLICAS, "if my replica lags too far behind its position: wait")])
+.wordings(&[(COMPARES_WAL, "if my replica lags too far behind its position: wait")])
         .requires(AnyOf(&[On("maximum_lag"), OnAnyNode("lag")]))
         .rules("L-10")
         .when(&[Reason("lags_too_far")]),
-    line("  if it has a failsafeList that omits me: wait").requires(FAILSAFE_LIST).rules("L-13").when(&[Reason("not_in_failsafe_list")]),
+    line("  if it has a failsafeList that omits me: wait").requires(FAILSAFE).rules("L-13").when(&[Reason("not_in_failsafe_list")]),
     line("  if the primary sent me a failsafe request less than ttl ago: wait")
         .requires(FAILSAFE)
         .rules("L-13")
         .when(&[Reason("primary_is_alive")]),
-    line("  if other replicas may take over: ask for their Status, and wait up to 2 s")
+    line("  if there are other members, and no switchover names me: ask for their Status, and wait up to 2 s")
         .wordings(&[
-            (AllOf(&[DELAYS, Off("synchronous_mode"), Off("failsafe_mode")]), "if there are other members, and no switchover names me: ask for their Status, and wait up to 2 s"),
-            (AllOf(&[TRACKS_REPLICAS, SYNCHRONOUS]), "if another member is its lastHolder or standby: ask for its Status, and wait up to 2 s"),
-            (FAILSAFE_LIST, "if members or failsafeList has other nodes: ask for their Status, and wait up to 2 s"),
-            (TRACKS_REPLICAS, "if there are other members: ask for their Status, and wait up to 2 s"),
+            (SYNCHRONOUS, "if another member is its lastHolder or standby: ask for its Status, and wait up to 2 s"),
+            (FAILSAFE, "if members or failsafeList has other nodes: ask for their Status, and wait up to 2 s"),
         ])
         .requires(COMPARES_WAL)
         .rules("L-11")
@@ -122,7 +115,7 @@ const LINES: &[Line] = &[
     line("on a request for my Status:").wordings(&[(FAILSAFE, "on a request for my Status, or a failsafe request:")])
         .requires(COMPARES_WAL).when(&[Received("get_status")]),
     line("  if I haven't reached the lease service since I started: ignore it")
-        .requires(LIFECYCLE).rules("L-18").when(&[Reason("has_not_reached_service")]),
+        .requires(COMPARES_WAL).rules("L-18").when(&[Reason("has_not_reached_service")]),
     line("  reply with my WAL position, my priority and tags, and whether I lead").when(&[Sent("member_status")]).routine(),
     line("once the nodes that I asked have sent their Status, or time is up:")
         .requires(COMPARES_WAL)
@@ -135,14 +128,11 @@ const LINES: &[Line] = &[
     line("  if one of them leads: wait")
         .wordings(&[(FAILSAFE, "if one of them leads, or a failsafe request has arrived meanwhile: wait")])
         .rules("L-11").when(&[Reason("primary_is_alive")]),
-    line("  rivals ← those that answered, except lastHolder and any tagged nofailover")
-        .wordings(&[
-            (AllOf(&[TRACKS_REPLICAS, SYNCHRONOUS]), "rivals ← those that answered and have data, except lastHolder and any tagged nofailover"),
-            (LIFECYCLE, "rivals ← those that answered and have data, except any tagged nofailover, and lastHolder if it resigned"),
-            (TRACKS_REPLICAS, "rivals ← those that answered and have data, except any tagged nofailover")])
+    line("  rivals ← those that answered and have data, except any tagged nofailover, and lastHolder if it resigned")
+        .wordings(&[(SYNCHRONOUS, "rivals ← those that answered and have data, except lastHolder and any tagged nofailover")])
         .rules("L-11").when(&[Not(&Reason("primary_is_alive"))]),
-    line("  if a switchover names a rival: wait").requires(DELAYS).rules("L-17").when(&[Reason("another_was_named")]),
-    line("  if a rival has more WAL: wait").wordings(&[(LIFECYCLE, "if a rival has more WAL, on any timeline: wait")]).rules("L-11 L-16").when(&[Reason("another_is_ahead")]),
+    line("  if a switchover names a rival: wait").requires(COMPARES_WAL).rules("L-17").when(&[Reason("another_was_named")]),
+    line("  if a rival has more WAL, on any timeline: wait").rules("L-11 L-16").when(&[Reason("another_is_ahead")]),
     line("  if a rival other than lastHolder has as much WAL and a higher priority: wait").rules("L-11").when(&[Reason("another_has_priority")]),
     line("  otherwise, if my copy hasn't changed: Put(holder ← me, version + 1, transitions + 1)")
         .rules("L-3")
@@ -184,17 +174,13 @@ const LINES: &[Line] = &[
     line("  if I wasn't the leader: start leading").wordings(&[(On("pause_in_jeopardy"), "end any grace period and resume work; if I wasn't the leader: start leading")]).rules("L-3").when(&[Noted(&[NoteKind::LeaseAcquired])]).shows(|s| {
         from_note!(s, Note::LeaseAcquired { transitions } => format!("{} leads with transitions {transitions}", s.me))
     }),
-    line("  if members differs from its failsafeList: renew again now").requires(FAILSAFE_LIST).rules("L-14").when(&[Sent("put"), Not(&Rule("L-12"))]).routine(),
-    line("  ask the replicas for their Status").requires(PROBES_STANDBY).when(&[Sent("get_status")]).routine(),
+    line("  if members differs from its failsafeList: renew again now").requires(FAILSAFE).rules("L-14").when(&[Sent("put"), Not(&Rule("L-12"))]).routine(),
     line("after each Done that I accept, to choose my synchronous standby:")
-        .wordings(&[(PROBES_STANDBY, "after that round of Status replies, to choose my synchronous standby:")])
         .requires(SYNCHRONOUS)
         .when(&[Rule("L-12"), If(|s| s.after.role().role == Role::Leader), Sent("put")]),
-    line("  consider the members whose replication connection hasn't closed or timed out")
-        .wordings(&[(PROBES_STANDBY, "consider the replicas that answered")]).rules("L-12"),
+    line("  consider the members whose replication connection hasn't closed or timed out").rules("L-12"),
     line("  prefer one without nofailover, then my current standby, then the least lag").rules("L-12"),
-    line("  if my choice has changed or has just caught up: renew to record it")
-        .wordings(&[(DELAYS, "if my choice has changed: renew to clear the record; record it once it has caught up, after 2 s or more")])
+    line("  if my choice has changed: renew to clear the record; record it once it has caught up, after 2 s or more")
         .rules("L-12"),
     line("  commits wait for both my choice and the standby in my copy, if any")
         .wordings(&[(On("synchronous_mode_strict"), "commits wait for both my choice and the standby in my copy, or for any replica if there is neither")])
@@ -230,11 +216,9 @@ const LINES: &[Line] = &[
         .when(&[NoReason, If(|s| !leads(s) && s.field("holder") == Some(0))])
         .routine(),
     line("when the deadline passes while I lead:").when(&[Timer("deadline")]),
-    line("  send all other nodes a failsafe request")
-        .wordings(&[(FAILSAFE_LIST, "send a failsafe request to the other nodes in members and failsafeList")])
+    line("  send a failsafe request to the other nodes in members and failsafeList")
         .requires(FAILSAFE).rules("L-13").when(&[Rule("L-13")]),
-    line("  if all answer this request within 2 s and none leads: deadline ← validity, counted from the request")
-        .wordings(&[(FAILSAFE_LIST, "if all answer this request within 2 s and none leads: deadline ← request time + max(loop_wait, retry_timeout)")])
+    line("  if all answer this request within 2 s and none leads: deadline ← request time + max(loop_wait, retry_timeout)")
         .requires(FAILSAFE)
         .rules("L-13")
         .when(&[Rule("L-13")]),
@@ -254,21 +238,20 @@ const LINES: &[Line] = &[
         .when(&[Noted(&[NoteKind::LeaseLost])])
         .shows(missed_deadline),
     line("to resign:")
-        .wordings(&[(LIFECYCLE, "to resign, provided that a reachable replica can be promoted:")])
+        .wordings(&[(COMPARES_WAL, "to resign, provided that a reachable replica can be promoted:")])
         .when(&[Rule("L-6"), Not(&Received("conflict"))]).or(&[Rule("L-17"), Sent("get_status")]),
     line("  stop leading; abandon my unanswered requests")
-        .wordings(&[(LIFECYCLE, "stop leading; abandon my unanswered requests; shut down my database")])
+        .wordings(&[(COMPARES_WAL, "stop leading; abandon my unanswered requests; shut down my database")])
         .rules("L-6").when(&[Noted(&[NoteKind::LeaseLost])]),
-    line("  if the shutdown hangs for 1 s: ask the replicas for their Status, and wait up to 2 s")
-        .wordings(&[(DELAYS, "wait 1 s; if the shutdown still hangs, ask the replicas for their Status, and wait up to 2 s")])
-        .requires(LIFECYCLE).rules("L-17").when(&[Sent("get_status")]),
+    line("  wait 1 s; if the shutdown still hangs, ask the replicas for their Status, and wait up to 2 s")
+        .requires(COMPARES_WAL).rules("L-17").when(&[Sent("get_status")]),
     line("  if my copy names me: Put(holder ← none, version + 1), keeping its other fields").requires(On("release")).rules("L-6").when(&[Sent("put")]),
     line("  pause my polling until the others have had time to take over")
         .wordings(&[(Off("release"), "let the lease expire; pause my polling until the others have had time to take over")])
         .rules("L-6")
         .when(&[Rule("L-6")]),
     line("lease service, on any request: keep the sender's member key for another ttl")
-        .requires(TRACKS_REPLICAS).rules("L-14").when(&[Received("get put")]).routine(),
+        .requires(COMPARES_WAL).rules("L-14").when(&[Received("get put")]).routine(),
     line("lease service, on Get: reply Record once it is on disk").when(&[Received("get")]).routine(),
     line("lease service, on Put(holder, version):").when(&[Received("put")]),
     line("  if version ≠ stored version + 1: reject with Conflict, once the stored record is on disk")

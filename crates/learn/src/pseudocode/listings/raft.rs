@@ -100,7 +100,7 @@ const LINES: &[Line] = &[
         .when(&[NoReason])
         .shows(grant),
     line("as pre-candidate, on a granted pre-vote with term = currentTerm + 1:")
-        .wordings(&[(On("etcd_edge_cases"), "as pre-candidate, on a granted pre-vote with term ≥ currentTerm:")])
+        .wordings(&[(ETCD_RULES, "as pre-candidate, on a granted pre-vote with term ≥ currentTerm:")])
         .requires(PRE_VOTE)
         .when(&[Received("pre_vote"), If(is_counted)]),
     line("  add the voter to preVotes, unless it is already there").rules("R-3").shows(count_vote),

@@ -20,7 +20,7 @@ pub(super) struct ProtocolLines {
 impl ProtocolLines {
     /// The line for the note in `event`, if it deserves one.
     pub fn describe_note(&mut self, words: &Words, simulation: &dyn Simulation, event: &Event) -> Option<String> {
-        if matches!(event.kind, EventKind::Action { .. }) && simulation.network().config.tcp {
+        if matches!(event.kind, EventKind::Action { .. }) && simulation.network().config.is_tcp() {
             let network = simulation.network();
             let topology = simulation.topology();
             let links = topology.processes().flat_map(|one| topology.processes().map(move |other| [one, other]));

@@ -194,7 +194,7 @@ fn a_timeout_is_called_too_short_only_if_a_healthy_network_can_exceed_it() {
 fn the_reason_for_a_silence_comes_from_a_named_fault() {
     let script = "at: 5s, crash: 5; at: 6s, link: {from: 1, to: 2, latency: 200ms}; at: 7s, link: {from: 1, to: 3, loss: 100%};\
         at: 10s, link: {from: 4, to: 1, loss: 100%, one_way: true}";
-    let player = play("raft, settings: {preset: etcd}, first_leader: 1", script, 14);
+    let player = play("raft, settings: {preset: etcd}, network: {transport: datagram}, first_leader: 1", script, 14);
     let cause = &latest(&player).rows[0];
     assert!(!cause.title.contains("latency") && cause.text.ends_with("messages were lost."), "{cause:?}");
 }

@@ -52,6 +52,13 @@ impl AppConfig {
         }
     }
 
+    /// Lowers the producer's unlimited retries until a fast pace stays within `MAX_ATTEMPTS_PER_SECOND`.
+    pub fn limit_retries(&mut self) {
+        while self.retries > AppConfig::default().retries && self.worst_attempt_rate() > MAX_ATTEMPTS_PER_SECOND {
+            self.retries -= 1;
+        }
+    }
+
     /// The wait before the next attempt at a request that has had this many.
     pub(crate) fn backoff_after(&self, attempts: u32) -> Micros {
         let doubled = self.backoff.saturating_mul(2_u64.saturating_pow(attempts.saturating_sub(1)));

@@ -149,11 +149,11 @@ fn delay(kernel: &mut Kernel, from: ProcessId, to: ProcessId) -> Micros {
 }
 
 impl App {
-    pub(in crate::sim) fn new(config: AppConfig, routing: Routing, waits_for_checks: bool, nodes: u8) -> App {
+    pub(in crate::sim) fn new(config: AppConfig, routing: Routing, nodes: u8) -> App {
         App {
             config,
             router: Router::new(routing, nodes),
-            proxy: Proxy::new(waits_for_checks, nodes),
+            proxy: Proxy::new(nodes),
             requests: Vec::new(),
             outages: Outages::default(),
             submitted: Vec::new(),
@@ -238,7 +238,7 @@ impl App {
         begin_step(kernel, Note::AppSent { request, node, attempt: self.state_mut(request).attempts.into() });
         let deadline = self.expires_at(request).min(kernel.now + self.config.timeout);
         let is_lost = kernel.network.drops_everything(ProcessId::Store, node);
-        let is_unconnected = self.proxy.waits && (is_lost || is_powered_off(kernel, node));
+        let is_unconnected = self.router.routing == Routing::Proxy && (is_lost || is_powered_off(kernel, node));
         let attempt =
             Attempt { request, node, sent_at: kernel.now, deadline, is_unconnected, timeout: self.tickets + 1 };
         self.schedule(kernel, deadline - kernel.now, Task::TimeOut(attempt));

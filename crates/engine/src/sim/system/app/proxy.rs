@@ -14,8 +14,6 @@ const RESPONSE_TIMEOUT: Micros = 5 * SECOND;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Proxy {
-    /// Whether it waits for a silent node. Otherwise every check takes no time.
-    pub waits: bool,
     /// By slot, how many checks in a row have contradicted the proxy's opinion.
     pub streaks: Vec<u32>,
     /// The nodes that a timeout has put on a schedule of their own, because each wait starts when a check ends.
@@ -23,8 +21,8 @@ pub(crate) struct Proxy {
 }
 
 impl Proxy {
-    pub(super) fn new(waits: bool, nodes: u8) -> Proxy {
-        Proxy { waits, streaks: vec![0; nodes.into()], delayed: NodeSet::default() }
+    pub(super) fn new(nodes: u8) -> Proxy {
+        Proxy { streaks: vec![0; nodes.into()], delayed: NodeSet::default() }
     }
 }
 
@@ -62,9 +60,6 @@ impl App {
 
     /// How long a check of `node` waits, or `None` if it is answered or refused at once.
     fn check_timeout(&self, kernel: &Kernel, node: ProcessId) -> Option<Micros> {
-        if !self.proxy.waits {
-            return None;
-        }
         if is_silent(kernel, node) {
             return Some(CONNECT_TIMEOUT.min(self.config.check_interval));
         }

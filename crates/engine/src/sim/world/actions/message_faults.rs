@@ -46,7 +46,7 @@ impl<P: Protocol> World<P> {
         for &index in &flights {
             let flight = self.kernel.flights[index as usize];
             let message = flight.message;
-            let awaits_tcp = flight.state == FlightState::Stalled && self.kernel.network.config.tcp;
+            let awaits_tcp = flight.state == FlightState::Stalled && self.kernel.network.config.is_tcp();
             if flight.transport == Transport::Connection && flight.state != FlightState::InFlight && !awaits_tcp {
                 // The message is stalled on a cut connection, or was already lost along with an earlier one.
                 continue;

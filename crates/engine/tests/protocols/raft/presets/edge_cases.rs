@@ -1,13 +1,13 @@
 //! The differences that the differential test against raft-rs 0.7.0 found (docs/raft-rs.md). Each test names the
-//! function in raft-rs, and checks the behavior with and without `etcd_edge_cases`.
+//! function in raft-rs, and checks the behavior with and without `etcd_rules`.
 
 use super::Run;
 use conclave_engine::protocols::raft::{Command, Disk, Entry, Log, Message, Settings, Timer};
 use conclave_engine::sim::{Members, NodeSet};
 use conclave_test_support::raft_harness::{RaftHarness, disk, heartbeat, pre_vote, vote, vote_request};
 
-fn raft_rs(etcd_edge_cases: bool) -> Settings {
-    Settings { etcd_edge_cases, ..Settings::raft_rs() }
+fn raft_rs(etcd_rules: bool) -> Settings {
+    Settings { etcd_rules, ..Settings::raft_rs() }
 }
 
 /// A disk whose log consists of one uncommitted configuration from term 1.
@@ -22,7 +22,7 @@ fn lost_timeout_now_is_not_resent() {
     let leaders = |settings| Run::new(3, settings, "", script, 5_000).summary.leader_history();
     assert_eq!(leaders("raft_rs"), [1]);
     assert_eq!(leaders("etcd"), [1]);
-    assert_eq!(leaders("raft_rs, etcd_edge_cases: false"), [1, 2]);
+    assert_eq!(leaders("raft_rs, etcd_rules: false"), [1, 2]);
 }
 
 /// handle_transfer_leader
@@ -34,7 +34,7 @@ fn transfer_postpones_check_quorum() {
         Run::new(3, &format!("raft_rs, check_quorum: true, {more}"), "", script, until_ms).field(1, "role")
     };
     assert_eq!([role("", 5_400), role("", 5_600)], ["leader", "follower"]);
-    assert_eq!(role("etcd_edge_cases: false", 4_100), "follower");
+    assert_eq!(role("etcd_rules: false", 4_100), "follower");
 }
 
 /// RawNode::step
@@ -73,7 +73,7 @@ fn membership_can_change_before_the_no_op_entry_commits() {
     // N1 wins at 21 ms, and its no-op entry commits at 41 ms.
     let last_index = |settings| Run::new(3, settings, "", "{at: 30ms, remove: 3}", 1_000).field(1, "last_index");
     assert_eq!(last_index("raft_rs"), "2");
-    assert_eq!(last_index("raft_rs, etcd_edge_cases: false"), "1");
+    assert_eq!(last_index("raft_rs, etcd_rules: false"), "1");
     // TiKV refuses (components/raftstore/src/store/peer.rs, propose_conf_change).
     assert_eq!(last_index("raft_rs, reconfig_check: tikv"), "1");
 }
@@ -101,7 +101,7 @@ fn time_spent_as_a_learner_counts_toward_the_election_timeout() {
         run.summary.leader_history()
     };
     assert_eq!(leaders(""), [1, 3]);
-    assert_eq!(leaders("etcd_edge_cases: false"), [1]);
+    assert_eq!(leaders("etcd_rules: false"), [1]);
 }
 
 /// maybe_commit_by_vote

@@ -19,7 +19,7 @@ fn learner_forwards_writes_and_membership_changes() {
 #[test]
 fn duplicated_proposal_is_written_once_but_equal_values_are_not_merged() {
     let script = "{at: 3s, request: a, to: 2}, {at: 3s, request: a, to: 3}, {at: 3001ms, duplicate: {kind: forward}}";
-    let run = Run::new(3, "etcd", "", script, 4_000);
+    let run = Run::new(3, "raft_rs", "", script, 4_000);
     assert!(run.summary.number("messages.forward.delivered") > 2);
     assert_eq!((run.written(), run.field(1, "last_index")), (2, "3".into()));
 }
