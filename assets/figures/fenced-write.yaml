@@ -4,7 +4,7 @@ algorithm: lease
 nodes: [scheduler-a, scheduler-b]
 names: { store: postgres, service: etcd }
 first_leader: scheduler-a
-settings: { sequencer: true }
+store: { fencing: on }
 work: { job: scheduler, pace: 1s, takes: 200ms }
 script:
   - { when: leader, caption: "scheduler-a leads with fencing token 1." }

@@ -3,7 +3,7 @@ algorithm: lease
 nodes: [scheduler-a, scheduler-b]
 names: { store: postgres }
 first_leader: scheduler-a
-settings: { sequencer: true }   # the lease number is a fencing token
+store: { fencing: on }   # the holder sends its lease number as a fencing token
 work: { job: scheduler, pace: 1s }   # one job per second
 script:
   - { when: elected, caption: "scheduler-a holds the lease and writes with token 1." }

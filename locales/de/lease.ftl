@@ -23,8 +23,6 @@ lease-algorithm-only_a_pause = Ein pausierter Leader kann nicht zurücktreten. W
 lease-algorithm-assumes = Leases setzen voraus, dass die Uhren etwa gleich schnell laufen und der Inhaber nie pausiert. Der Lease-Dienst wird als einzelner Server simuliert.
 lease-headline-waits = { $node } prüft die Lease als Nächster, in { $span }.
 lease-headline-before = Jeder Kandidat liest den Lease-Eintrag und versucht, die Lease zu übernehmen, wenn sie frei ist.
-lease-algorithm-send_token = Lease-Nummer als Token
-lease-algorithm-needs_token = Der Inhaber sendet seine Lease-Nummer nicht mit. Schalte zuerst „Lease-Nummer als Token“ ein.
 
 ## Patroni's headline
 

@@ -415,7 +415,6 @@ store-writes-label = Schreibvorgänge, neueste zuerst
 store-summary = { $accepted } angenommen, { $rejected } abgelehnt, { $damage }.{ $stale_leader }
 store-no-corruption = kein Schaden
 store-fencing-label = Fencing
-store-issues-tokens = Store vergibt Tokens
 store-spoken-token = , Token { $token }
 store-spoken-no-token = , ohne Token
 store-spoken-accepted = , angenommen
@@ -492,7 +491,6 @@ controls-redo = Wiederholen
 ## Suggestions for new users
 
 notice-workload-started = Ein neuer Lauf hat begonnen, in dem der Leader in einen Store schreibt.
-notice-tokens-from-start = Jeder Leader braucht ein Token vom Store, daher gilt Fencing jetzt für den ganzen Lauf.
 
 ## Playback
 

@@ -438,7 +438,7 @@ ledger-damage-offset = Offset { $number } hat zwei Records: { $first } hat bei {
 
 ledger-fencing-no-tokens = Schreibvorgänge tragen kein Fencing-Token, also nimmt der Store alle an.
 ledger-fencing-off = Fencing ist aus, also nimmt der Store jeden Schreibvorgang an.
-ledger-fencing-store-tokens = Der Store vergibt die Tokens und bestimmt damit faktisch den Leader.
+ledger-fencing-store-tokens = Der Store vergibt die Tokens und bestimmt damit faktisch den Leader. Rivalisierende Leader blockieren sich gegenseitig, weil jeder abgewiesene ein neues Token bekommt.
 ledger-fencing-on = Der Store lehnt Tokens ab, die kleiner sind als das bisher höchste.
 ledger-fencing-in-memory = Absichtlicher Bug: Der Store vergisst bei einem Absturz das höchste Token.
 ledger-fencing-strict = Absichtlicher Bug: Der Store lehnt auch das aktuelle Token ab.

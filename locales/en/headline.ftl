@@ -23,13 +23,14 @@ headline-rivals-seat = { $old } decided to sell seat { $number } without knowing
 headline-rivals-job = { $old } decided to start job { $number } without knowing of { $new }, which started it too.
 headline-rivals-offset = { $old } decided to write offset { $number } without knowing of { $new }, which wrote it too.
 headline-damage-unchecked = The store doesn't check who leads.
+headline-damage-no-token = The write carried no fencing token.
 headline-fenced-seat = Fencing stopped the double sale
 headline-fenced-job = Fencing stopped the duplicate job
 headline-fenced-offset = Fencing stopped the conflicting record
 headline-fenced-write = Fencing stopped the stale write
 headline-token-is-term = Each write carries its leader's { $term_word } as a token.
 headline-token-grows = Each new leader writes with a higher token.
-headline-token-from-store = The store issues the tokens, so only the leader that asked last can write.
+headline-token-from-store = The store issues the tokens, so rival leaders block each other in turn.
 # $reason is one of the causes below, or the algorithm's own reason.
 headline-stepped-down = { $node } stepped down: { $reason }.
 headline-steps-down = { $node } steps down: { $reason }.

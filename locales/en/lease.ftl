@@ -23,8 +23,6 @@ lease-algorithm-only_a_pause = A paused leader can't step down. What happens to 
 lease-algorithm-assumes = Leases assume that clocks run at about the same rate and that the holder is never paused. The lease service is simulated as a single server.
 lease-headline-waits = { $node } will be the next to check the lease, in { $span }.
 lease-headline-before = Each candidate reads the lease record and tries to acquire the lease if it is free.
-lease-algorithm-send_token = Use lease number as token
-lease-algorithm-needs_token = The holder isn't sending its lease number with its writes. Turn on “Use lease number as token” first.
 
 ## Patroni's headline
 

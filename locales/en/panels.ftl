@@ -426,7 +426,6 @@ store-writes-label = Writes, newest first
 store-summary = { $accepted } accepted, { $rejected } rejected, { $damage }.{ $stale_leader }
 store-no-corruption = no corruption
 store-fencing-label = Fencing
-store-issues-tokens = Store issues tokens
 store-spoken-token = , token { $token }
 store-spoken-no-token = , no token
 store-spoken-accepted = , accepted
@@ -504,7 +503,6 @@ controls-redo = Redo
 ## Suggestions for new users
 
 notice-workload-started = Started a new run, in which the leader writes to a store.
-notice-tokens-from-start = Every leader needs a token from the store, so fencing now applies to the whole run.
 
 ## Playback
 

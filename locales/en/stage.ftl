@@ -459,7 +459,7 @@ ledger-damage-offset = Offset { $number } has conflicting records: { $first } wr
 
 ledger-fencing-no-tokens = Writes carry no fencing token, so the store accepts them all.
 ledger-fencing-off = Fencing is off, so the store accepts every write.
-ledger-fencing-store-tokens = The store issues the tokens, so it effectively chooses the leader.
+ledger-fencing-store-tokens = The store issues the tokens, so it effectively chooses the leader. Rival leaders block each other, because each rejected one gets a new token.
 ledger-fencing-on = The store rejects tokens lower than the highest it has seen.
 ledger-fencing-in-memory = Deliberate bug: a crash makes the store forget the highest token.
 ledger-fencing-strict = Deliberate bug: the store rejects even the current leader's token.

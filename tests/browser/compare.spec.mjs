@@ -24,7 +24,7 @@ test("with the leader in a minority, Raft rejects stale writes and Bully has two
   await expect(compare.right.headline).toHaveText(/sold twice|Two leaders/);
   await compare.showResults();
   await expect(compare.result("Seats sold twice").last()).toHaveText(/^[1-9]\d*$/);
-  await expect(compare.result("Stale writes")).toHaveText([/^[1-9]/, "Fencing off"]);
+  await expect(compare.result("Stale writes")).toHaveText([/^[1-9]/, "No tokens"]);
   await expect(compare.result("Time with two leaders, even if one is paused").last()).toHaveText(/so far$/);
   await expect(compare.conclusion).toContainText("The timeouts differ (300 ms and 310 ms)");
   await expect(compare.verdicts.first()).toContainText(/Fencing rejected \d+ write/);

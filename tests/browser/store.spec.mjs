@@ -93,18 +93,18 @@ test("Bully can be fenced only with tokens that the store issues", async ({ page
 
 test("turning fencing on for Bully also makes the store issue tokens", async ({ page }) => {
   const { store } = await openLedger(page, "#/play/bully?job=database&t=1s");
-  await expect(store.issueTokensSwitch).not.toBeChecked();
+  await expect(store.fencingSwitch).not.toBeChecked();
   await store.fencingSwitch.click();
-  await expect(store.issueTokensSwitch).toBeChecked();
+  await expect(store.fencingNote).toContainText("Rival leaders block each other");
   await expect(store.fencingSwitch).toBeChecked();
 });
 
-test("a lease holder can send its lease number as the token, and the fencing scenarios are listed", async ({
+test("with fencing on, a lease holder sends its lease number, and the fencing scenarios are listed", async ({
   page,
 }) => {
   const { play, store } = await openLedger(page, "#/play/lease?job=database&t=1s");
   await expect(store.fencingSwitch).not.toBeChecked();
-  await store.leaseTokenSwitch.check();
+  await store.fencingSwitch.check();
   await expect(store.fencingSwitch).toBeChecked();
   await play.play("1");
   await expect(store.highestToken).toContainText("Highest token seen");
@@ -143,9 +143,9 @@ test("the advanced settings offer incorrect kinds of fencing, which the ledger e
   await expect(store.replayButton).toHaveText("Replay with fencing before reads");
   await play.press("u");
   for (const [index, note] of [
-    [2, "makes the store forget the highest token"],
-    [3, "rejects even the current leader's token"],
-    [4, "not atomic"],
+    [3, "makes the store forget the highest token"],
+    [4, "rejects even the current leader's token"],
+    [5, "not atomic"],
   ]) {
     await play.settingFilter.fill("fencing");
     await play.setting("fencing").selectOption({ index });

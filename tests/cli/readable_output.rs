@@ -199,8 +199,10 @@ fn run_text_says_why_a_leader_steps_down_and_what_fencing_prevented() {
     let text = run_text(&format!("{lease}script: [{{ at: 2s, cut: {{ from: leader, to: S1 }} }}]"));
     assert!(text.contains("N2 steps down: the lease was not renewed in time.") && !text.contains("Fencing:"), "{text}");
     let script = "script: [{ when: at work after 2 writes, pause: leader }, { after: 5s, resume: leader }]";
-    let text = run_text(&format!("{lease}settings: {{ sequencer: true }}\nstore: {{ fencing: on }}\n{script}"));
-    assert!(text.contains("so no data was corrupted"), "{text}");
+    let text = run_text(&format!("{lease}store: {{ fencing: on }}\n{script}"));
+    assert!(text.contains("so no data was corrupted") && !text.contains("issues the tokens"), "{text}");
+    let text = run_text(&format!("algorithm: ring\nwork: {{ job: database }}\nstore: {{ fencing: on }}\n{script}"));
+    assert!(text.contains("Fencing tokens:") && text.contains("Rival leaders block each other"), "{text}");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use conclave_engine::playback::headless::run;
 use conclave_engine::playback::{Recording, Scheduler, UserAction, step_budget, to_sim_time};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::{
-    Fault, FencingMode, MILLISECOND, Micros, ProcessId, SECOND, SettingScope, Simulation, Target, WriteStats,
+    Fault, FencingMode, MILLISECOND, Micros, ProcessId, SECOND, SettingScope, Simulation, Target, Value, WriteStats,
 };
 use conclave_text::repeated_write;
 
@@ -43,30 +43,30 @@ impl FencingChange {
         if stats.corrupted == 0 {
             return (stats.rejected > 0).then_some(FencingChange::TurnOff);
         }
-        let (scenario, fenced) = (&recording.scenario, recording.scenario.clone().with_fencing_and_tokens());
-        if fenced == *scenario {
-            let was_switched = recording.actions.iter().any(|action| changes_fencing(scenario, &action.fault));
-            return was_switched.then_some(FencingChange::TurnOn);
-        }
-        Some(if fenced.store.grants_tokens && !scenario.store.grants_tokens {
-            FencingChange::IssueTokens
-        } else if scenario.store.fencing == FencingMode::Off || fenced.settings != scenario.settings {
-            FencingChange::TurnOn
-        } else if fenced.store == scenario.store {
-            FencingChange::FenceFirst
+        let scenario = &recording.scenario;
+        let fenced = scenario.clone().with_correct_fencing();
+        if fenced.store_issues_tokens() && !scenario.store_issues_tokens() {
+            Some(FencingChange::IssueTokens)
+        } else if !scenario.is_store_fenced() {
+            Some(FencingChange::TurnOn)
+        } else if scenario.store.fencing.is_faulty() {
+            Some(FencingChange::Correct)
+        } else if fenced.workload != scenario.workload {
+            Some(FencingChange::FenceFirst)
         } else {
-            FencingChange::Correct
-        })
+            let was_switched = recording.actions.iter().any(|action| changes_fencing(scenario, &action.fault));
+            was_switched.then_some(FencingChange::TurnOn)
+        }
     }
 
     /// The same run, with this change in effect from its start to its end.
     pub fn apply(self, original: &Recording) -> Recording {
         let mut recording = original.clone();
         if self == FencingChange::TurnOff {
-            recording.scenario.store.fencing = FencingMode::Off;
+            recording.scenario = without_token_check(recording.scenario);
             recording.actions.retain(|action| !matches!(action.fault, Fault::ChangeSetting(SettingScope::Store, ..)));
         } else {
-            recording.scenario = recording.scenario.with_fencing_and_tokens();
+            recording.scenario = recording.scenario.with_correct_fencing();
             recording.actions.retain(|action| !changes_fencing(&original.scenario, &action.fault));
         }
         recording
@@ -98,6 +98,19 @@ impl FencingChange {
         let write = write.or_else(|| play_until(&recording, until, expected)).or(original_write);
         FencingReplay { from: write.map_or(0, |sim| start_time(sim.as_ref(), speed)), recording }
     }
+}
+
+/// Turns fencing off, but keeps the tokens that it supplied. Leaders then write at the same times, so the same faults
+/// still hold back the same write.
+fn without_token_check(mut scenario: Scenario) -> Scenario {
+    let had_tokens = scenario.has_tokens();
+    scenario.store.grants_tokens |= scenario.store_issues_tokens();
+    scenario.store.fencing = FencingMode::Off;
+    if let Some(key) = scenario.sequencer_key().filter(|_| had_tokens && !scenario.has_tokens()) {
+        scenario.settings.retain(|&(other, _)| other != key);
+        scenario.settings.push((key, Value::Bool(true)));
+    }
+    scenario
 }
 
 fn changes_fencing(scenario: &Scenario, fault: &Fault) -> bool {

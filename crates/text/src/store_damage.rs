@@ -22,9 +22,10 @@ pub(crate) fn damage_title(job: Job, write: &LedgerEntry) -> String {
 pub(crate) fn describe_damage(sim: &dyn Simulation, write: &LedgerEntry) -> [String; 2] {
     let deed = describe_rivals(sim, write).or_else(|| describe_corruption(sim.workload().job, write));
     let cause = match sim.store().config.fencing {
-        mode if mode == FencingMode::Off || write.token.is_none() => t!("headline-damage-unchecked"),
-        FencingMode::On => "",
-        _ => describe_fencing(sim.store(), sim.election_issues_tokens()),
+        FencingMode::Off => t!("headline-damage-unchecked"),
+        _ if write.token.is_none() => t!("headline-damage-no-token"),
+        FencingMode::Auto | FencingMode::On => "",
+        _ => describe_fencing(sim),
     };
     [deed.unwrap_or_default(), cause.into()]
 }
@@ -58,7 +59,7 @@ pub(crate) fn rejection_title(sim: &dyn Simulation, write: &LedgerEntry) -> &'st
 pub(crate) fn describe_rejection(words: &Words, sim: &dyn Simulation, write: &LedgerEntry) -> [String; 2] {
     let source = if sim.workload().clock_token {
         String::new()
-    } else if !sim.election_issues_tokens() {
+    } else if sim.store_issues_tokens() {
         t!("headline-token-from-store").into()
     } else if words.find("term.held").is_some() {
         t!("headline-token-grows").into()

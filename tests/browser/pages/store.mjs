@@ -1,4 +1,4 @@
-// The external store: its card on the stage, and the Fencing tab with the workload, the switches and the ledger.
+// The external store: its card on the stage, and the Fencing tab with the workload, the switch and the ledger.
 
 export class Store {
   /** `root` is a page, a frame or any locator that contains one store. */
@@ -10,8 +10,6 @@ export class Store {
     this.panel = root.getByRole("region", { name: "Fencing", exact: true });
     this.workload = this.panel.getByRole("combobox", { name: /^Workload/ });
     this.fencingSwitch = this.panel.getByRole("switch", { name: "Fencing", exact: true });
-    this.leaseTokenSwitch = this.panel.getByRole("switch", { name: "Use lease number as token" });
-    this.issueTokensSwitch = this.panel.getByRole("switch", { name: "Store issues tokens" });
     /** The Fencing tab's button, or the hint's while that tab is closed. */
     this.replayButton = root.getByRole("button", { name: /^Replay with (?!all rules)/ });
 

@@ -10,7 +10,7 @@ use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::{Disk, Protocol, ProtocolSettings};
 use crate::sim::{
     DISABLED_RULES_KEY, DataValue, DisableableRule, DiskConfig, FIRST_STORE_KIND, Field, ProcessId, Routing,
-    STORE_KINDS, Settings, Simulation, Topology, ValidationError, Value, World, WorldConfig,
+    STORE_KINDS, Settings, Simulation, Topology, ValidationError, Value, World, WorldConfig, election_issues_tokens,
 };
 use std::fmt;
 use std::sync::OnceLock;
@@ -85,7 +85,10 @@ impl ProtocolVtable {
             presets: || P::Settings::PRESETS.iter().map(|&(name, _)| name).collect(),
             preset_value: |name, key| find_preset::<P::Settings>(name).map(|settings| settings.value(key)),
             servers: |scenario| resolve_settings::<P>(scenario).map_or(0, |settings| settings.server_count()),
-            has_tokens: |scenario| resolve_settings::<P>(scenario).is_ok_and(|settings| settings.has_fencing_tokens()),
+            has_tokens: |scenario| {
+                resolve_settings::<P>(scenario)
+                    .is_ok_and(|settings| election_issues_tokens::<P>(&settings, scenario.store))
+            },
             is_textbook_election: |scenario| {
                 P::COMPARES_IDS && resolve_settings::<P>(scenario).is_ok_and(|settings| settings.is_textbook_election())
             },

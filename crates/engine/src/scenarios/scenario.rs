@@ -173,9 +173,19 @@ impl Scenario {
         }
     }
 
-    /// Whether the algorithm gives its leaders fencing tokens.
+    /// Whether the algorithm gives its leaders fencing tokens, as Lease does once fencing is on.
     pub fn has_tokens(&self) -> bool {
         self.algorithm.has_tokens(self)
+    }
+
+    /// Whether the store issues the fencing tokens, because the algorithm has none.
+    pub fn store_issues_tokens(&self) -> bool {
+        (self.store.grants_tokens || self.store.fencing.supplies_tokens()) && !self.has_tokens()
+    }
+
+    /// Whether the run starts with leaders that have fencing tokens, and a store that checks them.
+    pub fn is_store_fenced(&self) -> bool {
+        self.store.fencing != FencingMode::Off && (self.has_tokens() || self.store_issues_tokens())
     }
 
     /// Whether this is Bully or Ring as a textbook describes it, and not a preset that elects differently.
@@ -189,10 +199,9 @@ impl Scenario {
     }
 
     /// Enables correct fencing: the store rejects tokens below its highest (F-1, F-2), and leaders register a monotonic
-    /// token before reading (F-4). The store issues the tokens if the algorithm has none.
+    /// token before reading (F-4).
     pub fn with_correct_fencing(mut self) -> Scenario {
-        self.store =
-            StoreConfig { fencing: FencingMode::On, grants_tokens: self.store.grants_tokens || !self.has_tokens() };
+        self.store.fencing = FencingMode::On;
         (self.workload.raise_fence, self.workload.clock_token) = (true, false);
         self
     }
@@ -200,15 +209,6 @@ impl Scenario {
     /// The key of the setting that makes a lease holder send its lease number as a token, if the algorithm has one.
     pub fn sequencer_key(&self) -> Option<u8> {
         self.algorithm.fields().iter().find(|field| field.id == "sequencer").map(|field| field.key)
-    }
-
-    /// Like `with_correct_fencing`, but uses the algorithm's own tokens if a setting can turn them on.
-    pub fn with_fencing_and_tokens(mut self) -> Scenario {
-        if let Some(key) = self.sequencer_key().filter(|_| !self.has_tokens() && !self.store.grants_tokens) {
-            self.settings.retain(|&(other, _)| other != key);
-            self.settings.push((key, Value::Bool(true)));
-        }
-        self.with_correct_fencing()
     }
 
     /// Creates a faster simulation that records no events, outages or elections.

@@ -213,6 +213,8 @@ pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
     const REQUIRES_MAJORITY: bool = true;
     /// Whether the settings have a `server_count`. Other protocols leave out the code that places a service.
     const USES_SERVICE: bool = false;
+    /// Whether a leader's term is a valid fencing token, although it sends none unless a setting or fencing says so.
+    const TERM_CAN_BE_TOKEN: bool = false;
     /// Whether the highest ID wins, and a scenario can choose the IDs.
     const COMPARES_IDS: bool = false;
     /// Whether a voter refuses a candidate whose log is less up to date. An initial `log` then lists the entries' terms.

@@ -182,7 +182,7 @@ fn store_issued_tokens_prevent_damage() {
 fn read_then_write_race_loses_an_update_despite_fencing() {
     for protocol in ["raft", "paxos", "zab", "recipe", "appointed"] {
         let raced = builtin_scenario(&format!("{protocol}-read-then-write"));
-        assert_eq!((raced.store.fencing, raced.workload.raise_fence), (FencingMode::On, false));
+        assert_eq!((raced.store.fencing, raced.workload.raise_fence), (FencingMode::Auto, false));
         let raced_damage = damage_of(&raced);
         assert_eq!((raced_damage.lost_updates, raced_damage.rejected), (1, 0), "an update is lost, {protocol}");
         let raised = damage_of(&raced.with_correct_fencing());
@@ -316,7 +316,7 @@ fn fencing_rule_is_cited_only_when_tokens_are_compared() {
     let cites_rule = |id, fencing| event_texts(id, fencing).iter().any(|(rule, _)| rule.as_deref() == Some("F-1"));
     assert!(cites_rule("raft-paused-leader", FencingMode::On));
     assert!(!cites_rule("raft-paused-leader", FencingMode::Off), "fencing is off");
-    assert!(!cites_rule("lease-paused-scheduler", FencingMode::On), "there is no token");
+    assert!(!cites_rule("lease-paused-scheduler", FencingMode::Auto), "there is no token");
 }
 
 #[test]

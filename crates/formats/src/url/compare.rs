@@ -11,13 +11,13 @@ use conclave_engine::scenarios::{
     FAULT_SCHEDULES, FaultSchedule, MAX_NODES, NO_FAULTS, Question, Scenario, Trigger, comparison_scenario,
     synchronize_faults, with_faults_at,
 };
-use conclave_engine::sim::FencingMode;
+use conclave_engine::sim::{FencingMode, StoreConfig};
 use conclave_text::t;
 
-/// Two algorithms that face the same faults, each with fencing on or off.
+/// Two algorithms that face the same faults, each with fencing on, off or `Auto`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    pub sides: [(Algorithm, bool); 2],
+    pub sides: [(Algorithm, FencingMode); 2],
     /// The built-in sequence of faults that both runs face. `None` if they come from a share link that matches none.
     pub schedule: Option<FaultSchedule>,
     /// Overrides the default cluster size on both sides.
@@ -25,16 +25,14 @@ pub struct Comparison {
     pub seed: Option<u64>,
     /// Whether both runs get each fault at the same time. Otherwise, each gets it as soon as its own leader is ready.
     pub is_synchronized: bool,
-    /// Whether a fenced side gets tokens even if its algorithm has none by default. Otherwise, fencing does nothing there.
-    pub supplies_tokens: bool,
 }
 
 impl Comparison {
     /// A question fixes everything but the two algorithms.
     pub fn for_question(question: Question, algorithms: [Algorithm; 2]) -> Comparison {
-        let (is_fenced, schedule) = (question.is_fenced(), Some(question.into()));
-        let sides = algorithms.map(|algorithm| (algorithm, is_fenced));
-        Comparison { sides, schedule, nodes: None, seed: None, is_synchronized: true, supplies_tokens: is_fenced }
+        let fencing = if question.is_fenced() { FencingMode::On } else { FencingMode::Off };
+        let sides = algorithms.map(|algorithm| (algorithm, fencing));
+        Comparison { sides, schedule: Some(question.into()), nodes: None, seed: None, is_synchronized: true }
     }
 
     pub fn question(&self) -> Option<Question> {
@@ -69,9 +67,7 @@ impl Comparison {
             }
             return Comparison::for_question(question, [left, right]);
         }
-        let fencing = url.parameter("fencing").map_or_else(String::new, |parameter| parameter.trimmed_value());
-        let mut values = fencing.split(',');
-        let [left_is_fenced, right_is_fenced] = [(); 2].map(|()| values.next() != Some("off"));
+        let [left_fencing, right_fencing] = parse_fencing(url, errors);
         let mut parse_number = |key: &str, max: u64, default: &str| {
             let value = url.parameter(key)?.trimmed_value();
             let number = value.parse::<u64>().ok().filter(|&number| number > 0 && number <= max);
@@ -82,45 +78,26 @@ impl Comparison {
         };
         let nodes = parse_number("n", u64::from(MAX_NODES), "5").map(|nodes| nodes as u8);
         let seed = parse_number("seed", u64::MAX, "1");
-        let sides = [(left, left_is_fenced), (right, right_is_fenced)];
-        // A URL from an earlier release has no `sync`, and its `t` refers to a moment in the unsynchronized runs.
-        let mut parse_flag = |key: &str, default: bool| match url.parameter(key).map(|it| it.trimmed_value()).as_deref()
-        {
-            Some("1") => true,
-            Some("0") => false,
-            Some(value) => {
-                errors.push(RouteError::invalid_parameter(key, value, if default { "1" } else { "0" }));
-                default
-            }
-            None => default,
-        };
-        let is_synchronized = parse_flag("sync", url.parameter("t").is_none());
-        let supplies_tokens = parse_flag("tokens", false);
-        Comparison { sides, schedule: Some(schedule), nodes, seed, is_synchronized, supplies_tokens }
+        let sides = [(left, left_fencing), (right, right_fencing)];
+        let is_synchronized = parse_flag(url, "sync", true, errors);
+        Comparison { sides, schedule: Some(schedule), nodes, seed, is_synchronized }
     }
 
     /// Recovers the comparison from a share link. `None` unless the link holds two runs.
     pub(crate) fn from_link(link: &ShareLink) -> Option<Comparison> {
         let [left, right] = link.scenarios() else { return None };
-        let is_asked = |question: &Question| {
-            [left, right].iter().all(|run| question.scenario(run.algorithm).forms_in_links().contains(run))
-        };
+        let is_asked =
+            |question: &Question| [left, right].iter().all(|run| is_same_run(&question.scenario(run.algorithm), run));
         if let Some(question) = Question::all().find(is_asked) {
             return Some(Comparison::for_question(question, [left.algorithm, right.algorithm]));
         }
-        let side = |scenario: &Scenario| (scenario.algorithm, scenario.store.fencing != FencingMode::Off);
+        let side = |scenario: &Scenario| (scenario.algorithm, fencing_of(scenario));
         let fault_time = match left.script.first().map(|entry| &entry.trigger) {
             Some(&Trigger::At(at, _)) => Some(at),
             _ => None,
         };
         let (sides, is_synchronized) = ([side(left), side(right)], fault_time.is_some());
-        let has_supplied_tokens = |scenario: &Scenario| {
-            let is_sequencer = |&(key, _): &(u8, _)| scenario.sequencer_key() == Some(key);
-            scenario.store.grants_tokens || scenario.settings.iter().any(is_sequencer)
-        };
-        let supplies_tokens = has_supplied_tokens(left) || has_supplied_tokens(right);
-        let mut comparison =
-            Comparison { sides, schedule: None, nodes: None, seed: None, is_synchronized, supplies_tokens };
+        let mut comparison = Comparison { sides, schedule: None, nodes: None, seed: None, is_synchronized };
         let default = comparison.setup(0).scenario;
         comparison.nodes = (left.nodes != default.nodes).then_some(left.nodes);
         comparison.seed = (left.seed != default.seed).then_some(left.seed);
@@ -128,7 +105,7 @@ impl Comparison {
             let candidate = Comparison { schedule: Some(schedule), ..comparison };
             [0, 1].into_iter().all(|side| {
                 let scenario = fault_time.into_iter().fold(candidate.setup(side).scenario, with_faults_at);
-                scenario.forms_in_links().contains(&link.scenarios()[side])
+                is_same_run(&scenario, &link.scenarios()[side])
             })
         });
         Some(comparison)
@@ -144,14 +121,10 @@ impl Comparison {
 
     /// One of the runs, before its faults are synchronized with the other's.
     pub fn setup(&self, side: usize) -> Setup {
-        let (algorithm, fenced) = self.sides[side];
-        let fencing = if fenced { FencingMode::On } else { FencingMode::Off };
+        let (algorithm, fencing) = self.sides[side];
         let mut scenario = comparison_scenario(algorithm, fencing, self.schedule.unwrap_or(NO_FAULTS));
         scenario.nodes = self.nodes.unwrap_or(scenario.nodes);
         scenario.seed = self.seed.unwrap_or(scenario.seed);
-        if fenced && self.supplies_tokens {
-            scenario = scenario.with_fencing_and_tokens();
-        }
         Setup { scenario, builtin: None }
     }
 
@@ -165,11 +138,58 @@ impl Comparison {
         if self.question().is_some() {
             return String::new();
         }
-        let [left, right] = self.sides.map(|(_, is_fenced)| if is_fenced { "on" } else { "off" });
+        let [left, right] = self.sides.map(|(_, fencing)| fencing.id());
         let number =
             |key: &str, number: Option<u64>| number.map_or_else(String::new, |number| format!("&{key}={number}"));
         let (nodes, seed) = (number("n", self.nodes.map(u64::from)), number("seed", self.seed));
-        let tokens = if self.supplies_tokens { "&tokens=1" } else { "" };
-        format!("sync={}&fencing={left},{right}{tokens}{nodes}{seed}", u8::from(self.is_synchronized))
+        format!("sync={}&fencing={left},{right}{nodes}{seed}", u8::from(self.is_synchronized))
     }
+}
+
+fn parse_flag(url: &Url, key: &str, default: bool, errors: &mut Vec<RouteError>) -> bool {
+    match url.parameter(key).map(|parameter| parameter.trimmed_value()).as_deref() {
+        Some("1") => true,
+        Some("0") => false,
+        Some(value) => {
+            errors.push(RouteError::invalid_parameter(key, value, if default { "1" } else { "0" }));
+            default
+        }
+        None => default,
+    }
+}
+
+/// Parses `fencing=on,off`. A single value applies to both sides, and `tokens=1` makes `on` the default.
+fn parse_fencing(url: &Url, errors: &mut Vec<RouteError>) -> [FencingMode; 2] {
+    let default = if parse_flag(url, "tokens", false, errors) { FencingMode::On } else { FencingMode::Auto };
+    let Some(value) = url.parameter("fencing").map(|parameter| parameter.trimmed_value()) else { return [default; 2] };
+    let (left, right) = value.split_once(',').unwrap_or((&value, &value));
+    let modes = [left, right].map(|id| FencingMode::by_id(id).filter(|mode| !mode.is_faulty()));
+    let used = modes.map(|mode| mode.unwrap_or(default));
+    if modes.contains(&None) {
+        errors.push(RouteError::invalid_parameter("fencing", &value, &format!("{},{}", used[0].id(), used[1].id())));
+    }
+    used
+}
+
+/// The choice in Compare that gives a run's fencing. A link may get its tokens from `sequencer` or `grants_tokens`.
+fn fencing_of(scenario: &Scenario) -> FencingMode {
+    let has_added_tokens = scenario.is_store_fenced() && !Scenario::new(scenario.algorithm).has_tokens();
+    match scenario.store.fencing {
+        FencingMode::Off => FencingMode::Off,
+        FencingMode::Auto if !has_added_tokens => FencingMode::Auto,
+        _ => FencingMode::On,
+    }
+}
+
+/// Whether two scenarios are equal, apart from which settings make them send and check tokens.
+fn is_same_run(one: &Scenario, other: &Scenario) -> bool {
+    let normalize = |scenario: &Scenario| {
+        let mut normalized = scenario.clone();
+        if scenario.is_store_fenced() && !scenario.store.fencing.is_faulty() {
+            normalized.store = StoreConfig { fencing: FencingMode::On, grants_tokens: scenario.store_issues_tokens() };
+            normalized.settings.retain(|&(key, _)| scenario.sequencer_key() != Some(key));
+        }
+        normalized
+    };
+    normalize(one) == normalize(other)
 }

@@ -10,7 +10,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::scenarios::custom_code::CUSTOM_ID;
 use conclave_engine::scenarios::{MAX_NODES, Scenario};
-use conclave_engine::sim::{FENCING_MODE_IDS, JOB_IDS, Job, Settings, StoreConfig, Value};
+use conclave_engine::sim::{FencingMode, JOB_IDS, Job, StoreConfig};
 use conclave_text::t;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -103,7 +103,7 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
             "seed" => setup.scenario.seed.to_string(),
             "job" => t!("url-fallback-none").to_owned(),
             "writes" => "off".to_owned(),
-            _ => "on".to_owned(),
+            _ => setup.scenario.store.fencing.id().to_owned(),
         };
         setup = with_parameter(setup.clone(), key, &value).unwrap_or_else(|| {
             errors.push(RouteError::invalid_parameter(key, &value, &default));
@@ -133,10 +133,9 @@ fn with_parameter(mut setup: Setup, key: &str, value: &str) -> Option<Setup> {
             _ => return None,
         },
         _ => {
-            let fencing = FENCING_MODE_IDS.iter().position(|known| *known == value)?;
-            match value {
-                "on" => setup.scenario = setup.scenario.with_correct_fencing(),
-                _ => setup.scenario.store.set(0, Value::Choice(fencing as u8)),
+            match FencingMode::by_id(value)? {
+                FencingMode::On => setup.scenario = setup.scenario.with_correct_fencing(),
+                mode => setup.scenario.store.fencing = mode,
             }
             setup
         }
@@ -182,5 +181,5 @@ fn short_query(setup: &Setup) -> String {
 /// The `&fencing=` parameter, or an empty string if the store has its default settings.
 fn fencing_parameter(setup: &Setup, default: StoreConfig) -> String {
     let store = setup.scenario.store;
-    if store == default { String::new() } else { format!("&fencing={}", FENCING_MODE_IDS[store.fencing as usize]) }
+    if store == default { String::new() } else { format!("&fencing={}", store.fencing.id()) }
 }

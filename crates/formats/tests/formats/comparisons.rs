@@ -3,7 +3,7 @@
 use conclave_engine::playback::player::Player;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{FAULT_SCHEDULES, NO_FAULTS, Question};
-use conclave_engine::sim::{Micros, SECOND};
+use conclave_engine::sim::{FencingMode, Micros, SECOND, Value};
 use conclave_formats::Setup;
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, Comparison, Page};
@@ -52,10 +52,10 @@ fn other_seeds_and_sizes_get_their_fault_early() {
 }
 
 #[test]
-fn old_url_with_a_start_time_keeps_its_fault_times() {
+fn faults_are_synchronized_unless_the_url_says_otherwise() {
     let first_faults_ms = |url| parse(url).setups().map(|setup| fault_times(&play(&setup))[0] / 1_000);
-    assert_eq!(first_faults_ms("#/compare/raft+bully/minority?fencing=on,on&t=2300"), [1_533, 1_027]);
-    let [left, right] = first_faults_ms("#/compare/raft+bully/minority?sync=1&fencing=on,on&t=2300");
+    assert_eq!(first_faults_ms("#/compare/raft+bully/minority?sync=0&t=2300"), [1_533, 1_027]);
+    let [left, right] = first_faults_ms("#/compare/raft+bully/minority?t=2300");
     assert_eq!(left, right);
 }
 
@@ -68,9 +68,9 @@ fn share_link_restores_a_synchronized_comparison() {
 }
 
 #[test]
-fn with_tokens_every_algorithm_is_fenced_and_links_keep_the_setting() {
+fn with_fencing_on_every_algorithm_is_fenced_and_links_keep_the_setting() {
     for algorithm in Algorithm::all() {
-        let comparison = parse(&format!("#/compare/raft+{}/pause?fencing=on,on&tokens=1", algorithm.id()));
+        let comparison = parse(&format!("#/compare/raft+{}/pause?fencing=on,on", algorithm.id()));
         for setup in comparison.setups() {
             let stats = play(&setup).sim().store().stats;
             assert!(stats.rejected > 0 && stats.corrupted == 0, "{}: {stats:?}", algorithm.id());
@@ -82,7 +82,7 @@ fn with_tokens_every_algorithm_is_fenced_and_links_keep_the_setting() {
 }
 
 #[test]
-fn without_tokens_an_old_link_keeps_its_result() {
+fn by_default_only_a_side_with_its_own_tokens_is_fenced() {
     let damage = parse("#/compare/raft+bully/minority").setups().map(|setup| play(&setup).sim().store().stats);
     assert!(damage[0].corrupted == 0 && damage[1].corrupted > 0);
 }
@@ -99,4 +99,37 @@ fn a_question_survives_its_url_and_a_share_link() {
         assert_eq!(parse(&format!("#/compare?s={}", link.encode())), comparison, "{url}");
     }
     assert_eq!(AppRoute::parse("#/compare/raft+bully/leader-cut?n=3&fencing=on").errors.len(), 2);
+}
+
+#[test]
+fn the_url_chooses_the_fencing_of_each_side() {
+    use FencingMode::{Auto, Off, On};
+    for (query, expected) in [
+        ("", [Auto, Auto]),
+        ("fencing=on", [On, On]),
+        ("fencing=auto,off", [Auto, Off]),
+        ("tokens=1", [On, On]),
+        ("fencing=off,on&tokens=1", [Off, On]),
+        ("fencing=on,on&tokens=0", [On, On]),
+    ] {
+        let setups = parse(&format!("#/compare/lease+bully/pause?{query}")).setups();
+        assert_eq!(setups.map(|setup| setup.scenario.store.fencing), expected, "{query}");
+    }
+    assert_eq!(AppRoute::parse("#/compare/lease+bully/pause?fencing=on,maybe").errors.len(), 1);
+}
+
+#[test]
+fn a_link_that_got_its_tokens_from_settings_is_the_fenced_comparison() {
+    for path in ["lease+bully/pause?fencing=on,on", "lease+ring/leader-paused-fenced", "raft+bully/leader-cut-fenced"] {
+        let comparison = parse(&format!("#/compare/{path}"));
+        let [left, right] = comparison.setups().map(|mut setup| {
+            let scenario = &mut setup.scenario;
+            scenario.store.grants_tokens = scenario.store_issues_tokens();
+            scenario.store.fencing = FencingMode::Auto;
+            scenario.settings.extend(scenario.sequencer_key().map(|key| (key, Value::Bool(true))));
+            ShareLink::from_recording(setup.recording(), 0)
+        });
+        let link = ShareLink::from_pair(left, right, true).expect("two runs");
+        assert_eq!(parse(&format!("#/compare?s={}", link.encode())), comparison, "{path}");
+    }
 }

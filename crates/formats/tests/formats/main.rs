@@ -13,6 +13,7 @@ mod counterexamples;
 mod custom_code;
 mod disabled_rules;
 mod editor_support;
+mod fencing;
 mod figure_draft;
 mod figures;
 mod first_leader;

@@ -148,7 +148,7 @@ mod long {
         assert_eq!(warnings(&lease(&fenced, &[PAUSE, resume, rejected])), [""; 0]);
         assert_eq!(warnings(&lease(WORK, &[PAUSE, resume, corrupted])), [""; 0]);
         for (fields, entries, expected) in [
-            (WORK, &[PAUSE, resume, rejected][..], "add settings: { sequencer: true }"),
+            (WORK, &[PAUSE, resume, rejected][..], "carry no fencing token; set store: { fencing: on }"),
             (&unfenced, &[PAUSE, resume, rejected], "set store: { fencing: on }"),
             (&fenced, &[PAUSE, resume, corrupted], "set store: { fencing: off }"),
             (&fenced, &[PAUSE, rejected], "b stays paused"),

@@ -266,17 +266,18 @@ fn any_page() -> impl Strategy<Value = Page> {
         Setup::from_builtin(builtin).with_seed(seed)
     });
     let run = prop_oneof![custom, builtins].prop_map(RunSpec::New).boxed();
-    let sides = [(algorithm(), any::<bool>()), (algorithm(), any::<bool>())];
+    let fencing = || prop::sample::select(vec![FencingMode::Off, FencingMode::Auto, FencingMode::On]);
+    let sides = [(algorithm(), fencing()), (algorithm(), fencing())];
     let comparison = (
         sides,
         prop::sample::select(FAULT_SCHEDULES.to_vec()),
         prop::option::of(1..=25u8),
         prop::option::of(1..u64::MAX),
-        any::<[bool; 2]>(),
+        any::<bool>(),
     )
-        .prop_map(|(sides, schedule, nodes, seed, [is_synchronized, supplies_tokens])| {
+        .prop_map(|(sides, schedule, nodes, seed, is_synchronized)| {
             let schedule = Some(schedule);
-            Page::Compare(Comparison { sides, schedule, nodes, seed, is_synchronized, supplies_tokens }, None)
+            Page::Compare(Comparison { sides, schedule, nodes, seed, is_synchronized }, None)
         });
     let lab = || {
         let seeds =

@@ -4,6 +4,7 @@ use super::allowance::{Allowance, allowance_name, is_fault};
 use super::deadline::{Deadline, MAX_DURATION, SETTLE_TIME};
 use super::evaluator::{ClauseState, GoalEvaluator};
 use super::goal::{Criterion, Goal};
+use super::linked_fencing::with_fencing_of;
 use super::setup_diff::{SetupDiff, diff_setup};
 use conclave_engine::playback::{Recording, UserAction};
 use conclave_engine::scenarios::{Entry, Scenario, ScenarioError};
@@ -101,6 +102,11 @@ impl Exercise {
 
     /// Grades a submission by checking its setup, its actions and the goal.
     pub fn grade(&self, submission: &Recording) -> Grade {
+        let mut submission = submission.clone();
+        if !self.is_listed("store.fencing") {
+            submission.scenario = with_fencing_of(&self.base, &submission.scenario);
+        }
+        let submission = &submission;
         let (faults, rejection) = self.check_rules(submission);
         let failure = rejection.or_else(|| match self.evaluate(submission) {
             Err(_) if faults == 0 && submission.actions.is_empty() => Some(t!("grade-unchanged").into()),

@@ -10,6 +10,7 @@ mod from_run;
 mod goal;
 mod grading;
 mod index;
+mod linked_fencing;
 mod metric_check;
 mod parse;
 mod progress;

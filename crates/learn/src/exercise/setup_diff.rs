@@ -1,6 +1,7 @@
 //! Compares a submission's scenario with the exercise's base scenario, ignoring the title and seed.
 
 use super::allowance::setting_name;
+use super::linked_fencing::with_fencing_of;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Entry, InitialState, Scenario, Trigger};
 use conclave_engine::sim::{SettingScope, Settings, Value};
@@ -41,6 +42,7 @@ fn algorithm_name(algorithm: Algorithm) -> String {
 /// # Errors
 /// The scenarios differ in more than settings and added script entries.
 pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, SetupError> {
+    let submission = &with_fencing_of(base, submission);
     if base.algorithm != submission.algorithm {
         return Err(SetupError::Algorithm { actual: submission.algorithm, expected: base.algorithm });
     }

@@ -241,6 +241,7 @@ fn store_fact(sim: &dyn Simulation, key: &str) -> Option<Fact> {
     let last = store.ledger.back();
     match key {
         "highest" => term(store.highest_token),
+        "fencing" if sim.is_store_fenced() && !store.config.fencing.is_faulty() => Some(Fact::Text("on".into())),
         "fencing" => setting(&store.config, "fencing"),
         "accepted" => number(stats.accepted),
         "refused" => number(stats.rejected),

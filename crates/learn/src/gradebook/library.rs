@@ -5,6 +5,7 @@ use super::sheet::Sheet;
 use super::table::{excerpt, single_line};
 use crate::exercise::{Criterion, Exercise, parse_exercise};
 use conclave_engine::scenarios::Scenario;
+use conclave_engine::sim::FencingMode;
 use conclave_formats::document::{DocumentError, first_message};
 use conclave_formats::link::{LinkError, ShareLink};
 use conclave_formats::url::Url;
@@ -151,7 +152,11 @@ impl LibraryEntry {
             Origin::Builtin(id) => format!("#/learn/exercises/{id}"),
             _ => format!("#/learn/exercises/own?e={}", exercise.to_url_payload()),
         };
-        let base = Scenario { title: String::new(), description: String::new(), seed: 0, ..exercise.base.clone() };
+        let mut base = Scenario { title: String::new(), description: String::new(), seed: 0, ..exercise.base.clone() };
+        // The exercise in an old link has `auto` where its file says `on`.
+        if base.store.fencing == FencingMode::On {
+            base.store.fencing = FencingMode::Auto;
+        }
         let to_task = |base| {
             let (title, about, hints) = Default::default();
             Exercise { title, about, hints, base, level: 1, par: None, solution: None, ..exercise.clone() }

@@ -152,3 +152,18 @@ fn the_last_exercise_leads_to_the_first_unsolved_one() {
     assert_eq!(next_exercise(&index, &last.id, |id| id == first.id), Some(second));
     assert_eq!(next_exercise(&index, &last.id, |id| id != last.id), None);
 }
+
+#[test]
+fn an_answer_whose_link_reads_fencing_as_auto_has_not_changed_it() {
+    let run = |fencing: &str| {
+        format!(
+            "{{ algorithm: lease, work: {{ job: database }}, store: {{ fencing: {fencing} }}, \
+             script: [{{ at: 1s, tune: {{ store.fencing: {fencing} }} }}"
+        )
+    };
+    let text = format!("{{ title: Fence, base: {}] }}, allow: [pause, resume], goal: store.refused >= 1 }}", run("on"));
+    let exercise = conclave_learn::exercise::parse_exercise(&text).expect("a valid exercise");
+    let faults = "{ when: at work, pause: leader }, { after: 6s, resume: old leader }";
+    let answer = conclave_formats::document::parse_scenario(&format!("{}, {faults}] }}", run("auto")));
+    assert_eq!(exercise.grade(&answer.expect("a valid scenario")).failure, None);
+}

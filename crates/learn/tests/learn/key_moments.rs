@@ -89,19 +89,6 @@ impl Viewer {
     }
 
     fn switch_fencing_on(&mut self) {
-        let tokens = match self.player.recording().scenario.sequencer_key() {
-            Some(key) => Fault::ChangeSetting(SettingScope::Protocol, key, Value::Bool(true)),
-            None if !self.player.sim().election_issues_tokens() && self.stats().corrupted == 0 => {
-                let (recording, now) = (FencingChange::IssueTokens.apply(self.player.recording()), self.player.now());
-                self.player = Player::without_timeline(recording).expect("a valid scenario");
-                self.player.seek(now);
-                return;
-            }
-            None => Fault::ChangeSetting(SettingScope::Store, 1, Value::Bool(true)),
-        };
-        if !self.player.sim().election_issues_tokens() {
-            self.player.apply_action(tokens);
-        }
         self.player.apply_action(Fault::ChangeSetting(SettingScope::Store, 0, Value::Choice(FencingMode::On as u8)));
     }
 

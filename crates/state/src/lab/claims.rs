@@ -4,7 +4,7 @@
 use super::readings::{ALL_RUNS, Readings, elector};
 use super::verdict::Verdict;
 use conclave_engine::lab::{Case, Metric, sorted_values};
-use conclave_engine::sim::{Fault, FencingMode, MILLISECOND, Micros, Target, Value};
+use conclave_engine::sim::{Fault, MILLISECOND, Micros, Target, Value};
 use conclave_text::comparison::Elector;
 use conclave_text::messages::format_share;
 use conclave_text::{format_duration, t};
@@ -128,8 +128,8 @@ fn needs_an_elector(readings: Readings<'_>) -> Option<bool> {
 /// Whether a pause damages the store in every algorithm without fencing, and in none with it.
 fn needs_fencing(readings: Readings<'_>) -> Option<bool> {
     let is_paused = |case: &Case| injects(case, |fault| matches!(fault, Fault::Pause(_)));
-    let paused = |fencing| readings.bounds(|case| is_paused(case) && case.scenario.store.fencing == fencing);
-    Some(paused(FencingMode::Off)?.0 > 0 && paused(FencingMode::On)?.1 == 0)
+    let paused = |is_fenced| readings.bounds(|case| is_paused(case) && case.scenario.is_store_fenced() == is_fenced);
+    Some(paused(false)?.0 > 0 && paused(true)?.1 == 0)
 }
 
 /// Whether the results of the experiment `safety` support its claim.

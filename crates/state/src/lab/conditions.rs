@@ -2,7 +2,7 @@
 
 use super::claims::injects;
 use super::readings::Readings;
-use conclave_engine::lab::Metric;
+use conclave_engine::lab::{Case, Metric};
 use conclave_engine::scenarios::Trigger;
 use conclave_engine::sim::{Fault, FencingMode};
 use conclave_text::{format_duration, t};
@@ -13,8 +13,19 @@ pub(super) fn conditions(readings: Readings<'_>) -> Vec<String> {
     let (cases, mut lines) = (&readings.experiment.cases, Vec::new());
     let Some(case) = cases.first() else { return lines };
     if matches!(readings.metric(), AcceptedWrites | RejectedWrites | CorruptedWrites | DuplicatedWork) {
-        let is_fenced = case.scenario.store.fencing != FencingMode::Off;
-        lines.push(if is_fenced { t!("lab-condition-fenced") } else { t!("lab-condition-unfenced") }.into());
+        let lacks_tokens =
+            |case: &Case| case.scenario.store.fencing != FencingMode::Off && !case.scenario.is_store_fenced();
+        let fencing = if case.scenario.store.fencing == FencingMode::Off {
+            t!("lab-condition-unfenced")
+        } else if cases.iter().any(lacks_tokens) {
+            t!("lab-condition-fenced-if-tokens")
+        } else {
+            t!("lab-condition-fenced")
+        };
+        lines.push(fencing.into());
+        if cases.iter().any(|case| case.scenario.is_store_fenced() && case.scenario.store_issues_tokens()) {
+            lines.push(t!("lab-condition-store-tokens").into());
+        }
         if injects(case, |fault| matches!(fault, Fault::Isolate(_))) {
             lines.push(t!("lab-condition-isolated").into());
         } else if !injects(case, |fault| matches!(fault, Fault::Pause(_))) {

@@ -107,7 +107,7 @@ pub fn caveat(experiment: &Experiment, case: usize) -> String {
     let mut parts = Vec::from_iter(timeout.map(|timeout| t!("lab-caveat-timeout", timeout = format_duration(timeout))));
     if scenario.workload.job != Job::None && scenario.store.fencing != FencingMode::Off && !scenario.has_tokens() {
         let tokens =
-            if scenario.store.grants_tokens { t!("lab-caveat-store-tokens") } else { t!("lab-caveat-no-tokens") };
+            if scenario.store_issues_tokens() { t!("lab-caveat-store-tokens") } else { t!("lab-caveat-no-tokens") };
         parts.push(tokens.into());
     }
     parts.join(", ")

@@ -13,6 +13,8 @@ pub fn conclusion([left, right]: &[Side; 2]) -> String {
         return String::new();
     }
     let cause = match (a.is_fenced, b.is_fenced) {
+        _ if a.lacks_tokens && b.lacks_tokens => t!("compare-cause-no-tokens").into(),
+        _ if a.lacks_tokens || b.lacks_tokens => t!("compare-cause-one-without-tokens", name = name_of(a.lacks_tokens)),
         (true, true) if a.rejected.min(b.rejected) > 0 => t!("compare-cause-fenced").into(),
         (true, true) => {
             t!("compare-cause-one-fenced", name = name_of(a.rejected > 0), other = name_of(a.rejected == 0))
@@ -32,6 +34,9 @@ pub fn conclusion([left, right]: &[Side; 2]) -> String {
 fn overlap_note(Side { name, stats }: &Side, other: &Side) -> Option<String> {
     if stats.store_issues_tokens && stats.fenced_nodes.len() > 1 {
         return Some(t!("compare-cause-new-tokens", name));
+    }
+    if stats.store_issues_tokens && stats.is_fenced {
+        return Some(t!("compare-note-store-tokens", name));
     }
     let outlasts_other = stats.step_down_trigger.is_none() && other.stats.step_down_trigger.is_some();
     if stats.has_pause && outlasts_other && stats.seats_sold_twice > other.stats.seats_sold_twice.max(1) {

@@ -82,6 +82,7 @@ impl ResultRow {
                 None => t!("compare-value-none"),
             }),
             ResultRow::SeatsSoldTwice => stats.seats_sold_twice.to_string(),
+            ResultRow::RejectedWrites if stats.lacks_tokens => t!("compare-fencing-no-tokens").into(),
             ResultRow::RejectedWrites if !stats.is_fenced => t!("compare-fencing-off").into(),
             ResultRow::RejectedWrites => stats.rejected.to_string(),
             ResultRow::ElectionMessages => stats.election_messages.to_string(),

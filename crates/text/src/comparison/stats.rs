@@ -3,7 +3,7 @@
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Question, Scenario};
 use conclave_engine::sim::facts::StepDownCause;
-use conclave_engine::sim::{Fault, Micros, NodeSet, Simulation, WriteOutcome};
+use conclave_engine::sim::{Fault, FencingMode, Micros, NodeSet, Simulation, WriteOutcome};
 
 /// Whose consent a node needs to become the leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -69,6 +69,8 @@ pub struct ComparisonStats {
     /// Whether the store checks tokens, and the leaders have some.
     pub is_fenced: bool,
     pub store_issues_tokens: bool,
+    /// Whether the store would check tokens, but the leaders send none.
+    pub lacks_tokens: bool,
 }
 
 impl ComparisonStats {
@@ -102,7 +104,8 @@ impl ComparisonStats {
             rejected: store.stats.rejected,
             fenced_nodes: rejections.map(|write| write.writer).collect(),
             is_fenced: sim.is_store_fenced() && sim.has_workload(),
-            store_issues_tokens: store.config.grants_tokens,
+            store_issues_tokens: sim.store_issues_tokens(),
+            lacks_tokens: store.config.fencing != FencingMode::Off && !sim.leaders_have_tokens(),
         }
     }
 

@@ -5,7 +5,7 @@ use crate::formatting::{format_duration, format_instant, format_number};
 use crate::store_writes::{WriteStatus, display_number};
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::{FencingMode, Job, LedgerEntry, Micros, ProcessId, Store, WriteStats};
+use conclave_engine::sim::{FencingMode, Job, LedgerEntry, Micros, ProcessId, Simulation, WriteStats};
 
 /// The menu label of a workload (the kind of work that leaders do on the store).
 pub fn workload_name(workload: Job) -> &'static str {
@@ -158,16 +158,15 @@ pub fn highest_token_label(token: FencingToken) -> String {
     if token.node > 0 { t!("ledger-highest-token-value", token) } else { t!("ledger-highest-token").into() }
 }
 
-/// Describes the store's fencing mode in one sentence. `has_tokens` is whether the algorithm gives its leaders fencing
-/// tokens.
-pub fn describe_fencing(store: &Store, has_tokens: bool) -> &'static str {
-    if !has_tokens && !store.config.grants_tokens {
+/// Describes how the store checks tokens, and says so if it issues them or gets none.
+pub fn describe_fencing(sim: &dyn Simulation) -> &'static str {
+    if !sim.leaders_have_tokens() {
         return t!("ledger-fencing-no-tokens");
     }
-    match store.config.fencing {
+    match sim.store().config.fencing {
         FencingMode::Off => t!("ledger-fencing-off"),
-        FencingMode::On if store.config.grants_tokens && !has_tokens => t!("ledger-fencing-store-tokens"),
-        FencingMode::On => t!("ledger-fencing-on"),
+        FencingMode::Auto | FencingMode::On if sim.store_issues_tokens() => t!("ledger-fencing-store-tokens"),
+        FencingMode::Auto | FencingMode::On => t!("ledger-fencing-on"),
         FencingMode::InMemory => t!("ledger-fencing-in-memory"),
         FencingMode::Strict => t!("ledger-fencing-strict"),
         FencingMode::CheckThenApply => t!("ledger-fencing-not-atomic"),

@@ -36,7 +36,7 @@ impl<'a> Explainer<'a> {
     pub(super) fn explain_corruption(&mut self) {
         let Some(worst) = self.sim.store().last_corruption else { return self.add_note(t!("why-store-intact")) };
         self.add_note(store_writes::describe_corruption(self.sim.workload().job, &worst).unwrap_or_default());
-        self.add_note(store_writes::describe_fencing(self.sim.store(), self.sim.election_issues_tokens()));
+        self.add_note(store_writes::describe_fencing(self.sim));
         self.trace_causes(Some(worst.event));
     }
 

@@ -184,3 +184,18 @@ fn fencing_gets_credit_only_where_it_rejected_a_write() {
     let one = conclusion(&[side("zab", FencingMode::On), side("raft", FencingMode::On)]);
     assert!(one.starts_with("The token check protects the store in raft. In zab, it hasn't had to"), "{one}");
 }
+
+#[test]
+fn a_store_that_gets_no_tokens_is_not_said_to_skip_the_check() {
+    let side = |id: &str, fencing| {
+        let scenario =
+            comparison_scenario(Algorithm::by_id(id).unwrap(), fencing, FaultSchedule::by_id("pause").unwrap());
+        Side { name: id.into(), stats: ComparisonStats::new(play(&scenario, 12 * SECOND).sim(), &scenario, None) }
+    };
+    for other in ["raft", "bully"] {
+        let text = conclusion(&[side("lease", FencingMode::Auto), side(other, FencingMode::Auto)]);
+        assert!(text.contains("carry no fencing token") && !text.contains("check"), "{text}");
+    }
+    let text = conclusion(&[side("lease", FencingMode::On), side("ring", FencingMode::On)]);
+    assert!(text.contains("the store issues") && text.contains("block each other"), "{text}");
+}

@@ -68,11 +68,14 @@ pub fn SettingRow(session: Session, setting: Setting, is_shown: Memo<bool>) -> i
             let option = move |(index, id): (usize, &&'static str)| {
                 view! { <option value=index.to_string()>{words.name("choice", id)}</option> }
             };
+            // Choices are numbered for links, so the plain ones may come after the exotic ones.
+            let (plain, other): (Vec<_>, Vec<_>) =
+                choices.iter().enumerate().partition(|(_, id)| matches!(**id, "off" | "auto" | "on"));
             let index = move || if let Value::Choice(index) = value.get() { index.to_string() } else { "0".into() };
             let on_change = move |event| apply(Value::Choice(event_target_value(&event).parse().unwrap_or(0)));
             view! {
                 <select class="pick" aria-label=name.clone() prop:value=index on:change=on_change>
-                    {choices.iter().enumerate().map(option).collect_view()}
+                    {plain.into_iter().chain(other).map(option).collect_view()}
                 </select>
             }
             .into_any()

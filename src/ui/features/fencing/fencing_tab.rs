@@ -1,8 +1,7 @@
-//! The side panel's Fencing tab: the workload, the switches and the ledger.
+//! The side panel's Fencing tab: the workload, the switch and the ledger.
 
-use super::ledger::{FencingSwitch, IssueTokensSwitch, Ledger, ReplayButton, use_ledger_model};
+use super::ledger::{FencingSwitch, Ledger, ReplayButton, use_ledger_model};
 use super::loader::has_workload;
-use super::sequencer::SequencerSwitch;
 use super::workload_picker::start_with_workload;
 use crate::ui::browser::dom;
 use crate::ui::session::Session;
@@ -22,7 +21,7 @@ pub fn FencingTab(
     let model = use_ledger_model(session);
     let has_store = Memo::new(move |_| has_workload(session));
     let can_restart = can_restart && !locked;
-    // The switches take the place of the workloads, which the user may have scrolled through.
+    // The controls take the place of the workloads, which the user may have scrolled through.
     Effect::new(move |_| {
         has_store.track();
         if let Some(panel) = dom::query(".panel-content") {
@@ -33,8 +32,6 @@ pub fn FencingTab(
         view! {
             <FencingSwitch session model/>
             <p class="hint">{t!("store-fencing-about")}</p>
-            <SequencerSwitch session/>
-            <IssueTokensSwitch session model/>
             <Show when=move || !hides_replay.get()><ReplayButton session/></Show>
         }
     };

@@ -1,11 +1,11 @@
 //! The ledger: each write with its fencing token, whether the store accepted it, and any corruption.
 
 use super::ledger_model::LedgerModel;
-use super::switch::{offered_replay, replay_label, sequencer_key, set_issues_tokens, start_replay, toggle_fencing};
+use super::switch::{offered_replay, replay_label, start_replay, toggle_fencing};
 use crate::ui::session::Session;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::{FencingMode, Job, LedgerEntry, ProcessId};
+use conclave_engine::sim::{Job, LedgerEntry, ProcessId};
 use conclave_learn::fencing_replay::FencingChange;
 use conclave_render::model::{Point, WorkStatus, job_icon, render_seal, render_work_item, seal_overflow_text};
 use conclave_text::messages::{store_panel, store_writes};
@@ -43,7 +43,7 @@ pub fn Ledger(session: Session, model: Memo<Option<LedgerModel>>, name: &'static
         })
     };
     // In all other cases, the fencing switch is explanation enough.
-    let is_notable = flag(|model| !model.has_tokens || model.is_exposed || model.config.fencing as u8 > 1);
+    let is_notable = flag(|model| !model.has_tokens || model.is_exposed || model.is_faulty);
     let is_empty = flag(|model| model.rows.is_empty());
     view! {
         <section
@@ -103,7 +103,7 @@ fn format_summary(model: &LedgerModel) -> String {
 #[component]
 pub(super) fn FencingSwitch(session: Session, model: Memo<Option<LedgerModel>>) -> impl IntoView {
     let flag = move |flag: fn(&LedgerModel) -> bool| move || model.with(|model| model.as_ref().is_some_and(flag));
-    let is_on = flag(|model| model.can_fence() && model.config.fencing != FencingMode::Off);
+    let is_on = flag(|model| model.is_fenced);
     view! {
         <label class="ledger-switch">
             <span>{t!("store-fencing-label")}</span>
@@ -116,32 +116,6 @@ pub(super) fn FencingSwitch(session: Session, model: Memo<Option<LedgerModel>>) 
                 on:change=move |_| toggle_fencing(session)
             />
         </label>
-    }
-}
-
-/// A switch that makes the store issue fencing tokens. Offered only if the protocol can't supply any.
-#[component]
-pub(super) fn IssueTokensSwitch(session: Session, model: Memo<Option<LedgerModel>>) -> impl IntoView {
-    let is_needed = move |model: &LedgerModel| {
-        !model.has_tokens && (model.config.grants_tokens || sequencer_key(session).is_none())
-    };
-    let is_visible = Memo::new(move |_| model.with(|model| model.as_ref().is_some_and(is_needed)));
-    let is_on = move || model.with(|model| model.as_ref().is_some_and(|model| model.config.grants_tokens));
-    move || {
-        is_visible.get().then(|| {
-            view! {
-                <label class="ledger-grants">
-                    <input
-                        type="checkbox"
-                        role="switch"
-                        data-act="Grants"
-                        prop:checked=is_on
-                        on:change=move |event| set_issues_tokens(session, event_target_checked(&event))
-                    />
-                    <span>{t!("store-issues-tokens")}</span>
-                </label>
-            }
-        })
     }
 }
 

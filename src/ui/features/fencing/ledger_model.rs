@@ -1,7 +1,7 @@
 //! The data that the ledger displays, extracted from a simulation.
 
 use conclave_engine::sim::cluster::term_and_role::FencingToken;
-use conclave_engine::sim::{Job, LedgerEntry, Micros, ProcessId, Simulation, StoreConfig, WriteStats};
+use conclave_engine::sim::{Job, LedgerEntry, Micros, ProcessId, Simulation, WriteStats};
 use conclave_render::model::{WorkStatus, work_statuses};
 use conclave_text::messages;
 
@@ -11,7 +11,10 @@ const MAX_ROWS: usize = 40;
 #[derive(Clone, PartialEq)]
 pub struct LedgerModel {
     pub workload: Job,
-    pub config: StoreConfig,
+    pub is_fenced: bool,
+    /// Whether the token check has a deliberate bug.
+    pub is_faulty: bool,
+    /// Whether the election gives leaders the tokens that they write with.
     pub has_tokens: bool,
     pub highest: Option<FencingToken>,
     pub rows: Vec<LedgerEntry>,
@@ -30,27 +33,22 @@ pub struct LedgerModel {
 impl LedgerModel {
     pub fn from_sim(sim: &dyn Simulation) -> LedgerModel {
         let store = sim.store();
-        let config = store.config;
         let rows: Vec<LedgerEntry> = store.ledger.iter().rev().take(MAX_ROWS).copied().collect();
         LedgerModel {
             workload: sim.workload().job,
-            config,
-            has_tokens: sim.election_issues_tokens(),
+            is_fenced: sim.is_store_fenced(),
+            is_faulty: store.config.fencing.is_faulty(),
+            has_tokens: sim.election_issues_tokens() && !sim.store_issues_tokens(),
             highest: store.highest_token,
             work_statuses: work_statuses(sim.workload().job, &rows),
             rows,
             stats: store.stats,
             last_corruption: store.last_corruption,
-            fencing_summary: messages::store_writes::describe_fencing(store, sim.election_issues_tokens()),
+            fencing_summary: messages::store_writes::describe_fencing(sim),
             is_up: sim.node(ProcessId::Store).is_up(),
             is_exposed: sim.facts().has_rival_claims() && !sim.is_store_fenced(),
             stale_leader: longest_stale_leader(sim),
         }
-    }
-
-    /// Whether fencing is possible: the protocol or the store issues tokens.
-    pub fn can_fence(&self) -> bool {
-        self.has_tokens || self.config.grants_tokens
     }
 }
 

@@ -5,6 +5,5 @@ pub mod hints;
 mod ledger;
 mod ledger_model;
 pub mod loader;
-mod sequencer;
 pub mod switch;
 pub mod workload_picker;

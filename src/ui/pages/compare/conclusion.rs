@@ -2,7 +2,7 @@
 
 use super::session_pair::SessionPair;
 use crate::ui::browser::media::prefers_reduced_motion;
-use conclave_engine::sim::{EventKind, MILLISECOND, Micros, Simulation};
+use conclave_engine::sim::{EventKind, FencingMode, MILLISECOND, Micros, Simulation};
 use conclave_text::comparison::conclusion;
 use conclave_text::{format_duration, t};
 use leptos::prelude::*;
@@ -48,7 +48,8 @@ pub fn Conclusion(pair: SessionPair) -> impl IntoView {
     let switch_fencing = move |_| {
         let left = pair.sides()[0];
         let first_fault = left.with_sim(|sim| sim.history().actions.first().map_or(0, |action| action.at));
-        pair.set_fencing([!is_fenced.get_untracked(); 2]);
+        let fencing = if is_fenced.get_untracked() { FencingMode::Off } else { FencingMode::On };
+        pair.set_fencing([fencing; 2]);
         left.seek(first_fault.saturating_sub(LEAD_IN));
         restarted.set_value(Some(left.generation().get_untracked()));
         left.set_playing(!prefers_reduced_motion());

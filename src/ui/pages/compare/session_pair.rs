@@ -7,7 +7,7 @@ use crate::ui::session::{Session, url_options};
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{FaultSchedule, Question};
-use conclave_engine::sim::{Fault, MILLISECOND, Micros, Simulation, Target};
+use conclave_engine::sim::{Fault, FencingMode, MILLISECOND, Micros, Simulation, Target};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, Comparison, Page, ViewOptions};
 use conclave_text::comparison::{ComparisonStats, Side};
@@ -137,12 +137,18 @@ impl SessionPair {
             return label.into();
         }
         self.comparison.with(|comparison| {
-            let (algorithm, fenced) = comparison.sides[side];
+            let (algorithm, fencing) = comparison.sides[side];
+            let (other_algorithm, other_fencing) = comparison.sides[1 - side];
             let algorithm_name = Words::for_algorithm(algorithm.id()).algorithm_name(algorithm.id());
-            match comparison.sides[1 - side] == (algorithm, !fenced) {
-                true => t!("compare-side-name", algorithm = algorithm_name, fenced),
-                false => algorithm_name,
+            if algorithm != other_algorithm || fencing == other_fencing {
+                return algorithm_name;
             }
+            let is_fenced = |side: usize| comparison.setup(side).scenario.is_store_fenced();
+            let fenced = is_fenced(side);
+            if fenced == is_fenced(1 - side) {
+                return algorithm_name;
+            }
+            t!("compare-side-name", algorithm = algorithm_name, fenced)
         })
     }
 
@@ -158,7 +164,7 @@ impl SessionPair {
         [0, 1].map(|side| Side { name: self.side_name(side), stats: self.stats(side) })
     }
 
-    /// Whether the store on `side` checks tokens. An older link may have fencing on for an algorithm that has none.
+    /// Whether the store on `side` checks tokens, and the leaders have some.
     pub fn is_fenced(&self, side: usize) -> bool {
         self.stats(side).is_fenced
     }
@@ -190,15 +196,14 @@ impl SessionPair {
         }
     }
 
-    pub fn set_fencing(&self, fenced: [bool; 2]) {
+    pub fn set_fencing(&self, fencing: [FencingMode; 2]) {
         let comparison = self.comparison.get_untracked();
-        self.restart(Comparison { sides: [0, 1].map(|side| (comparison.sides[side].0, fenced[side])), ..comparison });
+        self.restart(Comparison { sides: [0, 1].map(|side| (comparison.sides[side].0, fencing[side])), ..comparison });
     }
 
     /// Restarts both runs with a new comparison.
     fn restart(&self, comparison: Comparison) {
-        let supplies_tokens = comparison.sides.iter().any(|&(_, is_fenced)| is_fenced);
-        let comparison = Comparison { is_synchronized: true, supplies_tokens, ..comparison };
+        let comparison = Comparison { is_synchronized: true, ..comparison };
         history::replace(&AppRoute::new(Page::Compare(comparison, None)).to_string());
         self.comparison.set(comparison);
         for (side, setup) in comparison.setups().into_iter().enumerate() {

@@ -7,6 +7,7 @@ use crate::ui::features::overlays::Overlays;
 use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
 use crate::ui::features::timeline::Timeline;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
+use conclave_engine::sim::FencingMode;
 use conclave_text::comparison::{side_title, verdict};
 use conclave_text::{Words, t};
 use leptos::prelude::*;
@@ -21,11 +22,21 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
         }
     };
     let on_fencing_change = move |event| {
-        let mut fenced = untrack(|| [pair.is_fenced(0), pair.is_fenced(1)]);
-        fenced[side] = event_target_value(&event) == "on";
-        pair.set_fencing(fenced);
+        let mut fencing = untrack(|| pair.comparison().sides.map(|(_, fencing)| fencing));
+        fencing[side] = FencingMode::by_id(&event_target_value(&event)).unwrap_or_default();
+        pair.set_fencing(fencing);
     };
-    let is_fenced = Memo::new(move |_| pair.is_fenced(side));
+    // A store that gets tokens is fenced under `auto` too, so the picker shows that mode only if it gets none.
+    let shown_fencing = Memo::new(move |_| {
+        let stats = pair.stats(side);
+        if stats.lacks_tokens {
+            FencingMode::Auto
+        } else if stats.is_fenced {
+            FencingMode::On
+        } else {
+            FencingMode::Off
+        }
+    });
     let result = Memo::new(move |_| verdict(&pair.stats(side)));
     let title = Memo::new(move |_| match pair.unchanged_question() {
         Some(question) => side_title(question, &pair.stats(side)),
@@ -58,11 +69,12 @@ pub fn SideView(pair: SessionPair, side: usize) -> impl IntoView {
                         data-act="Fenced"
                         aria-label=t!("compare-side-fencing", side = side_label)
                         hidden=move || pair.rule_label(side).is_some()
-                        prop:value=move || if is_fenced.get() { "on" } else { "off" }
+                        prop:value=move || shown_fencing.get().id()
                         on:change=on_fencing_change
                     >
                         <option value="on">{t!("compare-fencing-on")}</option>
                         <option value="off">{t!("compare-fencing-off")}</option>
+                        <option value="auto" hidden disabled>{t!("compare-fencing-no-tokens")}</option>
                     </select>
                         {move || pair.rule_label(side).map(|label| view! { <b class="rule-label">{label}</b> })}
                     </div>

@@ -39,7 +39,7 @@ fn chart(lab: LabState, id: &str, readings: Readings<'_>) -> BarGrid {
         let counts_damage = is_harm && readings.metric().unit() == Unit::Count;
         let worst = if counts_damage { t!("lab-caveat-worst", count = reading.example) } else { String::new() };
         // The heading of a group already says where its tokens come from.
-        let is_in_heading = is_grouped && experiment.cases[case].scenario.store.grants_tokens;
+        let is_in_heading = is_grouped && experiment.cases[case].scenario.store_issues_tokens();
         let caveat = (!is_in_heading || has_unequal_timeout(experiment, case)).then(|| caveat(experiment, case));
         Bar {
             text: readings.format(reading.value),

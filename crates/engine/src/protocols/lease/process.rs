@@ -57,6 +57,7 @@ impl Protocol for Process {
 
     const REQUIRES_MAJORITY: bool = false;
     const USES_SERVICE: bool = true;
+    const TERM_CAN_BE_TOKEN: bool = true;
 
     fn on_start(disk: &Disk, fx: &mut Fx<'_>) -> Process {
         if fx.me.is_node() {

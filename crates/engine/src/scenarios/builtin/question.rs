@@ -80,7 +80,7 @@ impl Question {
         for (at, faults) in [Question::FAULT, Question::SECOND_STEP].into_iter().zip(self.faults(algorithm)) {
             scenario.script.extend(faults.into_iter().map(|fault| Entry::at(at, fault)));
         }
-        if self.is_fenced() { scenario.with_fencing_and_tokens() } else { scenario }
+        if self.is_fenced() { scenario.with_correct_fencing() } else { scenario }
     }
 
     /// The actions at `FAULT` and at `SECOND_STEP`.

@@ -134,7 +134,32 @@ impl Kernel {
         let worker = &mut self.workers[slot];
         worker.protocol_token = protocol_token;
         worker.token = token;
+        worker.term = self.role_states[slot].term;
+        worker.leads_since = self.now;
         self.begin_store_request(slot, if raises_fence { WorkerStage::RaisingFence } else { WorkerStage::Reading });
+    }
+
+    /// Changes the token of a node that is at work, without interrupting its task. Without a `protocol_token`, it uses
+    /// one from the store, if the store issues any.
+    pub(crate) fn replace_token(&mut self, slot: usize, protocol_token: Option<FencingToken>) {
+        let previous = self.workers[slot];
+        self.workers[slot].protocol_token = protocol_token;
+        if self.workload.clock_token {
+            return;
+        }
+        let token = if protocol_token.is_some() || !self.store.issues_tokens() {
+            protocol_token
+        } else if previous.protocol_token.is_none() && previous.token.is_some() {
+            previous.token
+        } else {
+            Some(self.store.issue_next_token(self.now))
+        };
+        self.workers[slot].token = token;
+        let Some(new_token) = token.filter(|_| token != previous.token) else { return };
+        self.leadership.record_token(self.now, self.topology.process_at(slot), new_token);
+        if self.workload.raise_fence {
+            self.store.raise_fence(self.now, token);
+        }
     }
 
     /// Moves a leader's workload to `stage` and sends that stage's request to the store under a new request number.
@@ -234,7 +259,7 @@ impl Kernel {
         match response {
             StoreMessage::Fenced { request, seen } if request == worker.request => {
                 self.workers[slot].stage = WorkerStage::Fenced;
-                if worker.protocol_token.is_none() && self.store.config.grants_tokens {
+                if worker.protocol_token.is_none() && self.store.issues_tokens() {
                     // The store issued the token, so the node can request a new one if it is still the leader.
                     self.schedule_worker(slot, self.now + NEW_TOKEN_DELAY);
                 }

@@ -4,7 +4,7 @@
 
 use super::store::StoreMessage;
 use crate::settings_table;
-use crate::sim::cluster::term_and_role::FencingToken;
+use crate::sim::cluster::term_and_role::{FencingToken, Term};
 use crate::sim::{HOUR, JOB_IDS, Job, MILLISECOND, Micros, Settings};
 
 /// The kind of work that leaders do against the store, and its timing.
@@ -125,6 +125,9 @@ pub struct LeaderWorker {
     pub protocol_token: Option<FencingToken>,
     /// The token sent with writes, which comes from the protocol, the local clock or the store.
     pub token: Option<FencingToken>,
+    /// The term in which the node took up this work, and when. They determine its token if fencing is turned on later.
+    pub term: Option<Term>,
+    pub leads_since: Micros,
     /// Number of the latest request. It survives crashes so that the store can detect retries.
     pub request: u64,
     /// The latest database row version, scheduler job number or log offset that this node knows of.

@@ -37,9 +37,15 @@ impl dyn Simulation {
         self.kernel().has_fencing_tokens
     }
 
+    /// Whether the tokens come from the store, because the writers have none of their own.
+    pub fn store_issues_tokens(&self) -> bool {
+        let store = self.store();
+        store.supplies_tokens || store.config.grants_tokens && !self.election_issues_tokens()
+    }
+
     /// Whether leaders get fencing tokens, from the election or from the store.
     pub fn leaders_have_tokens(&self) -> bool {
-        self.election_issues_tokens() || self.store().config.grants_tokens
+        self.election_issues_tokens() || self.store_issues_tokens()
     }
 
     /// Whether leaders have fencing tokens and the store checks them.

@@ -10,6 +10,7 @@ mod record_facts;
 mod simulation_impl;
 mod step;
 mod system_host;
+pub(super) mod token_source;
 
 use super::dirty_flags::Changes;
 use super::effects::{EffectOf, Effects};
@@ -199,8 +200,8 @@ impl<P: Protocol> World<P> {
         self.kernel.store = Store::new(self.config.store, self.config.workload.job);
         self.kernel.store.schedule.interval = self.config.workload.interval;
         self.initialize_system();
-        self.kernel.has_fencing_tokens = self.config.settings.has_fencing_tokens();
-        let compares_tokens = self.kernel.has_fencing_tokens || self.config.store.grants_tokens;
+        self.choose_token_source(&self.config.settings.clone());
+        let compares_tokens = self.kernel.has_fencing_tokens || self.kernel.store.issues_tokens();
         self.verdicts.reset(P::Checker::INVARIANTS, self.config.workload.job != Job::None && compares_tokens);
         self.kernel.booting = topology.nodes().filter(|node| !self.config.down.contains(node)).collect();
         for (slot, process) in topology.processes().enumerate() {

@@ -112,7 +112,10 @@ impl<P: Protocol> World<P> {
             self.check_store_invariant();
             return;
         }
+        // If every node works, the store's tokens say nothing about who leads.
+        let concerns_election = !(self.kernel.workload.runs_everywhere && self.kernel.store.supplies_tokens);
         if let Some(token) = self.kernel.on_store_response(slot, store_message)
+            && concerns_election
             && self.kernel.statuses[slot] == Status::Up
         {
             self.dispatch(slot, |instance, fx| instance.on_admin_command(AdminCommand::Fenced(token), fx));
@@ -280,7 +283,11 @@ impl<P: Protocol> World<P> {
     /// Refreshes a process's cached role state and records any change.
     #[inline]
     pub(super) fn update_role_state(&mut self, slot: usize) {
-        let role_state = self.processes[slot].as_ref().map_or_else(RoleState::default, P::role_state);
+        let mut role_state = self.processes[slot].as_ref().map_or_else(RoleState::default, P::role_state);
+        if P::TERM_CAN_BE_TOKEN && role_state.role == Role::Leader && self.kernel.store.config.requires_term_as_token()
+        {
+            role_state.token = role_state.term;
+        }
         if self.kernel.role_states[slot] != role_state {
             self.record_role_change(slot, role_state);
         }

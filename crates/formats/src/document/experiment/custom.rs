@@ -180,7 +180,7 @@ impl CustomExperiment {
         );
         let mut base = vec![Member::new("algorithm", self.a.0.as_str()), Member::new("nodes", u64::from(self.nodes))];
         base.extend(needs_workload.then(|| Member::new("work", vec![Member::new("job", "database")])));
-        // With fencing on, this metric would only show which presets have tokens.
+        // If the store checked tokens, this metric would only show which presets have tokens.
         let tests_election = self.metric == Metric::DuplicatedWork;
         base.extend(tests_election.then(|| Member::new("store", vec![Member::new("fencing", "off")])));
         base.push(Member::new("script", self.script()));

@@ -116,9 +116,10 @@ fn top_level_field(name: &str) -> Value {
             "The leader's workload on the store. `job` is `none`, `database`, `scheduler`, `partition`, `invoices` or `payments`. A job starts every `pace` (100 ms), and the leader works for `takes` (5 ms) before each write. `raise_fence` makes a new leader register its token before it reads.",
             reference("work"),
         ),
-        "store" => {
-            ("How the store handles fencing tokens: `fencing` (on by default) and `grants_tokens`.", reference("store"))
-        }
+        "store" => (
+            "How the store handles fencing tokens: `fencing` (`auto` by default) and `grants_tokens`.",
+            reference("store"),
+        ),
         "app" => (
             "A client that writes steadily, finds the leader, times out and retries. `true` uses the defaults, and `kafka` those of Kafka's producer.",
             app(),

@@ -116,7 +116,7 @@ impl Checker<'_> {
     /// The terms in a lowercase `text`. A fencing token is the term, unless the store grants it.
     pub(super) fn named_terms<'a>(&self, text: &'a str) -> Vec<(&'a str, u64)> {
         let mut terms = numbered(text, &TERM_NOUNS);
-        terms.retain(|&(noun, _)| noun != "token" || !self.trace.sim.store().config.grants_tokens);
+        terms.retain(|&(noun, _)| noun != "token" || !self.trace.sim.store_issues_tokens());
         terms
     }
 

@@ -6,7 +6,7 @@ use crate::document::scenario::script::standard_condition_name;
 use conclave_engine::playback::ScriptTrace;
 use conclave_engine::scenarios::{Condition, ScriptLine, Trigger};
 use conclave_engine::sim::facts::TransitionKind;
-use conclave_engine::sim::{Fault, FencingMode, Job, Micros, NodeSet, ProcessId, Status, WriteOutcome, field_by_id};
+use conclave_engine::sim::{Fault, FencingMode, Job, Micros, NodeSet, ProcessId, Status, WriteOutcome};
 use conclave_text::{format_node_set, t, with_names};
 
 impl Checker<'_> {
@@ -54,10 +54,8 @@ impl Checker<'_> {
         if sim.store().config.fencing == FencingMode::Off {
             return Some(t!("error-cause-fencing-off").into());
         }
-        let has_tokens = scenario.has_tokens() || !sim.store().tokens.is_empty() || sim.store().config.grants_tokens;
-        let has_sequencer = field_by_id(scenario.algorithm.fields(), "sequencer").is_some();
-        let fix = if has_sequencer { "settings: { sequencer: true }" } else { "store: { grants_tokens: true }" };
-        (!has_tokens).then(|| t!("error-cause-no-tokens", fix))
+        let has_tokens = scenario.has_tokens() || sim.leaders_have_tokens() || !sim.store().tokens.is_empty();
+        (!has_tokens).then(|| t!("error-cause-no-tokens").into())
     }
 
     /// Runs the script again without the lines that follow the caption `index`.

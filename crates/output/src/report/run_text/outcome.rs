@@ -11,7 +11,7 @@ use conclave_engine::sim::{FencingMode, Job, ProcessId, Simulation, Status, Verd
 use conclave_text::headline::{
     describe_cuts, describe_region_failures, describe_violation, headline, leader_title, status_title,
 };
-use conclave_text::messages::store_writes::summarize_corruption;
+use conclave_text::messages::store_writes::{describe_fencing, summarize_corruption};
 use conclave_text::region_loss::{describe_service_placement, explain_region_loss};
 use conclave_text::{
     Words, describe_stale_read, format_instant, format_list, format_node_set, format_number, format_range,
@@ -125,6 +125,10 @@ fn safety(words: &Words, simulation: &dyn Simulation) -> Vec<Row> {
     } else if stats.rejected > 0 && stats.corrupted == 0 && !simulation.workload().clock_token {
         let writes = if stats.rejected == 1 { "write" } else { "writes" };
         add("Fencing", format!("The store rejected the stale {writes}, so no data was corrupted."));
+    }
+    let is_correctly_fenced = matches!(simulation.store().config.fencing, FencingMode::Auto | FencingMode::On);
+    if simulation.has_workload() && is_correctly_fenced && simulation.store_issues_tokens() {
+        add("Fencing tokens", describe_fencing(simulation).into());
     }
     for status in simulation.invariants() {
         let reason = match status.verdict {

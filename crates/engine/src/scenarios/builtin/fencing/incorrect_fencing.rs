@@ -40,7 +40,7 @@ pub fn check_then_apply() -> Scenario {
 /// its successor.
 pub fn clock_token() -> Scenario {
     let mut scenario = paused_leader::raft();
-    scenario.store.fencing = FencingMode::On;
+    scenario.store.fencing = FencingMode::Auto;
     scenario.workload.clock_token = true;
     // N1 is elected after one second, which its fast clock measures as ten.
     scenario.set("election_timeout", Value::Range(ms(2_000), ms(2_500)));

@@ -11,7 +11,7 @@ use crate::sim::{
 /// A scenario that delays the leader's next write to the store by 60 s and then crashes the leader.
 fn delayed_write(algorithm: &str) -> Scenario {
     let mut scenario = with_workload(algorithm, Job::Database);
-    scenario.store.fencing = FencingMode::On;
+    scenario.store.fencing = FencingMode::Auto;
     scenario.workload.raise_fence = false;
     scenario.script = vec![
         Entry::when(Condition::Working(3), set_store_latency(60 * SECOND)),

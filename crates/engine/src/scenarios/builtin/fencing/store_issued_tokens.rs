@@ -6,7 +6,7 @@ use crate::sim::FencingMode;
 
 fn with_store_tokens(mut scenario: Scenario) -> Scenario {
     scenario.store.grants_tokens = true;
-    scenario.store.fencing = FencingMode::On;
+    scenario.store.fencing = FencingMode::Auto;
     scenario
 }
 

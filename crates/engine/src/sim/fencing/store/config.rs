@@ -3,14 +3,14 @@
 use crate::settings_table;
 use crate::sim::Settings;
 
-/// How the store checks fencing tokens. The last four modes are deliberately buggy.
+/// How the store checks fencing tokens. Links store a mode as its position in this list.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub enum FencingMode {
     /// Fencing is disabled: the store accepts every write, whatever its token.
     Off,
-    /// Correct fencing: rejects a token lower than the highest seen (rules F-1 and F-2).
+    /// Rejects a token lower than the highest seen (rules F-1 and F-2), but only if the system sends tokens.
     #[default]
-    On,
+    Auto,
     /// Keeps the highest token only in memory, so the store forgets it in a crash.
     InMemory,
     /// Faulty fencing: rejects a token equal to the highest seen, as well as lower ones.
@@ -20,19 +20,51 @@ pub enum FencingMode {
     /// The leader registers its token with one resource but writes to another, which therefore doesn't learn of the
     /// token in advance.
     RaisedElsewhere,
+    /// Checks tokens like `Auto`, and makes sure that every leader has one.
+    On,
 }
 
-pub const FENCING_MODE_IDS: &[&str] = &["off", "on", "in_memory", "strict", "check_then_apply", "raised_elsewhere"];
+impl FencingMode {
+    pub fn by_id(id: &str) -> Option<FencingMode> {
+        FENCING_MODES.iter().copied().find(|mode| mode.id() == id)
+    }
+
+    pub fn id(self) -> &'static str {
+        FENCING_MODE_IDS[self as usize]
+    }
+
+    /// Whether leaders get tokens even if their system has none. A faulty mode is `On` with a bug, so it supplies them.
+    pub fn supplies_tokens(self) -> bool {
+        !matches!(self, FencingMode::Off | FencingMode::Auto)
+    }
+
+    /// Whether the mode has a deliberate bug.
+    pub fn is_faulty(self) -> bool {
+        !matches!(self, FencingMode::Off | FencingMode::Auto | FencingMode::On)
+    }
+}
+
+const FENCING_MODE_IDS: &[&str] = &["off", "auto", "in_memory", "strict", "check_then_apply", "raised_elsewhere", "on"];
 const FENCING_MODES: &[FencingMode] = {
     use FencingMode::*;
-    &[Off, On, InMemory, Strict, CheckThenApply, RaisedElsewhere]
+    &[Off, Auto, InMemory, Strict, CheckThenApply, RaisedElsewhere, On]
 };
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct StoreConfig {
     pub fencing: FencingMode,
-    /// The store issues tokens to new leaders, which makes it the real arbiter of leadership.
+    /// The store issues tokens to new leaders in any fencing mode, which makes it the real arbiter of leadership.
     pub grants_tokens: bool,
+}
+
+impl StoreConfig {
+    /// The number of the `fencing` setting.
+    pub const FENCING_KEY: u8 = 0;
+
+    /// Whether a leader that could send its term as a token has to do so. See `Protocol::TERM_CAN_BE_TOKEN`.
+    pub fn requires_term_as_token(self) -> bool {
+        self.fencing.supplies_tokens() && !self.grants_tokens
+    }
 }
 
 impl Settings for StoreConfig {

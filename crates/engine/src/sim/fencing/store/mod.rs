@@ -111,6 +111,8 @@ const FAST_APPLY_DELAY: Micros = 5 * MILLISECOND;
 pub struct Store {
     pub config: StoreConfig,
     pub job: Job,
+    /// Whether the store issues tokens because fencing is on and the writers have none of their own.
+    pub(in crate::sim) supplies_tokens: bool,
     /// The highest fencing token that the store remembers seeing.
     pub highest_token: Option<FencingToken>,
     pub ledger: VecDeque<LedgerEntry>,
@@ -147,6 +149,27 @@ impl Store {
         Store { config, job, ..Store::default() }
     }
 
+    /// Whether a writer that reads without a token gets one.
+    pub(in crate::sim) fn issues_tokens(&self) -> bool {
+        self.config.grants_tokens || self.supplies_tokens
+    }
+
+    /// Issues a token that is higher than any seen so far, to a leader that is already at work.
+    pub(in crate::sim) fn issue_next_token(&mut self, now: Micros) -> FencingToken {
+        self.grant_count = self.grant_count.max(self.highest_token.map_or(0, |token| token.number)) + 1;
+        let token = FencingToken::new(self.grant_count);
+        self.observe_token(now, Some(token));
+        token
+    }
+
+    /// Registers a leader's token, so that lower ones are rejected from now on (F-4).
+    pub(in crate::sim) fn raise_fence(&mut self, now: Micros, token: Option<FencingToken>) {
+        // F-7: each resource tracks its own highest token, so the fence must be raised on each one.
+        if self.config.fencing != FencingMode::RaisedElsewhere {
+            self.observe_token(now, token);
+        }
+    }
+
     /// Switches to another kind of workload and discards the recorded work, whose versions, job numbers or offsets no
     /// longer apply.
     pub fn change_job(&mut self, job: Job) {
@@ -167,17 +190,14 @@ impl Store {
     pub fn receive(&mut self, now: Micros, from: ProcessId, message: StoreMessage) -> Option<StoreMessage> {
         match message {
             StoreMessage::Read { request, token } => {
-                let needs_token = self.config.grants_tokens && token.is_none();
+                let needs_token = self.issues_tokens() && token.is_none();
                 let granted = needs_token.then(|| self.grant_token(now, from, request));
                 Some(StoreMessage::State { request, latest: self.latest, granted })
             }
             StoreMessage::RaiseFence { request, token } => match self.check_token(token) {
                 Some(seen) => Some(StoreMessage::Fenced { request, seen }),
                 None => {
-                    // F-7: each resource tracks its own highest token, so the fence must be raised on each one.
-                    if self.config.fencing != FencingMode::RaisedElsewhere {
-                        self.observe_token(now, token);
-                    }
+                    self.raise_fence(now, token);
                     Some(StoreMessage::Accepted { request, latest: self.latest })
                 }
             },

@@ -2,7 +2,7 @@
 
 use super::ActionResult;
 use crate::sim::journal::{ConfigKey, Effect};
-use crate::sim::protocol::{Protocol, ProtocolSettings};
+use crate::sim::protocol::Protocol;
 use crate::sim::world::World;
 use crate::sim::{
     AdminCommand, DISABLED_RULES_KEY, Micros, NetworkConfig, PauseConfig, Reason, SettingScope, Settings, Status,
@@ -45,15 +45,12 @@ impl<P: Protocol> World<P> {
                 self.kernel.workload = workload;
                 self.kernel.change_job();
             }
-            SettingScope::Store => {
-                self.kernel.store.config.set(key, value);
-                self.kernel.changes.slots |= 1 << self.kernel.topology.process_count();
-            }
+            SettingScope::Store => self.change_store_setting(key, value),
             SettingScope::Protocol => {
                 for slot in 0..self.settings.len() {
                     self.change_process_setting(slot, key, value, P::Settings::set);
                 }
-                self.kernel.has_fencing_tokens = self.settings[0].has_fencing_tokens();
+                self.choose_token_source(&self.settings[0].clone());
             }
             SettingScope::Node(process) => {
                 let slot = self.process_slot(Target::Process(process))?;
