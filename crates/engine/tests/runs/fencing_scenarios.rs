@@ -152,11 +152,11 @@ fn stale_leader_time_grows_only_while_a_successor_leads() {
 }
 
 #[test]
-fn fencing_without_tokens_rejects_nothing() {
+fn auto_fencing_without_tokens_rejects_nothing() {
     for id in ["bully-two-coordinators", "bully-paused-coordinator", "lease-paused-scheduler", "lease-slow-clock"] {
         let mut fenced = builtin_scenario(id);
         let unfenced = damage_of(&fenced);
-        fenced.store.fencing = FencingMode::On;
+        fenced.store.fencing = FencingMode::Auto;
         assert_eq!(damage_of(&fenced), unfenced, "{id}: there are no tokens to compare");
     }
 }

@@ -162,8 +162,8 @@ fn an_answer_whose_link_reads_fencing_as_auto_has_not_changed_it() {
         )
     };
     let text = format!("{{ title: Fence, base: {}] }}, allow: [pause, resume], goal: store.refused >= 1 }}", run("on"));
-    let exercise = conclave_learn::exercise::parse_exercise(&text).expect("a valid exercise");
+    let exercise = parse_exercise(&text).expect("a valid exercise");
     let faults = "{ when: at work, pause: leader }, { after: 6s, resume: old leader }";
-    let answer = conclave_formats::document::parse_scenario(&format!("{}, {faults}] }}", run("auto")));
+    let answer = parse_scenario(&format!("{}, {faults}] }}", run("auto")));
     assert_eq!(exercise.grade(&answer.expect("a valid scenario")).failure, None);
 }

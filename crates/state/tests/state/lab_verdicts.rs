@@ -145,7 +145,7 @@ fn a_custom_experiment_states_the_conditions_that_can_hide_damage() {
         for (preset, fault, metric, condition) in [
             ("raft.paper", "cut", "duplicated_work", "can't reach the store"),
             ("raft.paper", "cut", "corrupted_writes", "can't reach the store"),
-            ("raft.paper", "pause", "corrupted_writes", "Fencing is on"),
+            ("raft.paper", "pause", "corrupted_writes", "store rejects a stale leader's writes"),
             ("raft.paper", "pause", "duplicated_work", "Fencing is off"),
             ("raft.paper", "crash", "duplicated_work", "Pause the leader"),
             ("zab.zookeeper", "pause", "new_leader", "never replaced"),

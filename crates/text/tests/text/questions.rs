@@ -120,14 +120,14 @@ fn outages_are_compared_only_under_one_definition() {
 fn other_faults_are_summed_up_with_their_timeout_and_real_fencing() {
     let side = |id: &str, schedule: &str| {
         let (algorithm, schedule) = (Algorithm::by_id(id).unwrap(), FaultSchedule::by_id(schedule).unwrap());
-        let scenario = comparison_scenario(algorithm, FencingMode::On, schedule);
+        let scenario = comparison_scenario(algorithm, FencingMode::Auto, schedule);
         Side { name: id.into(), stats: ComparisonStats::new(play(&scenario, 5 * SECOND).sim(), &scenario, None) }
     };
     assert_eq!(side("raft", "none").stats.unavailable, 0, "startup doesn't count");
     assert!(verdict(&side("bully", "crash").stats).ends_with("with a 310 ms timeout."));
     let sides = ["raft", "bully"].map(|id| side(id, "minority"));
     assert!(verdict(&sides[1].stats).ends_with("sold twice without fencing."));
-    assert!(conclusion(&sides).starts_with("Only the store in raft checks fencing tokens."));
+    assert!(conclusion(&sides).starts_with("In bully, the writes carry no fencing token"));
 }
 
 #[test]
