@@ -28,7 +28,7 @@ impl ClusterForm {
         scenario.labels = self.labels(&mut problems);
         self.write_delays(&mut scenario);
         if self.is_checked(FormInput::Tcp) != scenario.resolved_network().is_tcp() {
-            scenario.network.transport = NetworkTransport::Auto;
+            scenario.network.transport = NetworkTransport::Preset;
         }
         match (self.is_checked(FormInput::Tcp), scenario.resolved_network().is_tcp()) {
             (true, false) => scenario.network.transport = NetworkTransport::Tcp,

@@ -34,7 +34,7 @@ fn url_that_names_a_system_selects_its_preset() {
 fn unset_transport_follows_the_preset() {
     for (preset, network, is_tcp) in [
         ("etcd", "", true),
-        ("etcd", "transport: auto", true),
+        ("etcd", "transport: preset", true),
         ("etcd", "transport: datagram", false),
         ("etcd", "transport: default", false),
         ("paper", "", false),

@@ -11,6 +11,7 @@ mod from_run;
 mod goal;
 mod grading;
 mod index;
+pub(crate) mod linked_defaults;
 mod metric_check;
 mod parse;
 mod progress;

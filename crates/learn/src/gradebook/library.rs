@@ -4,6 +4,7 @@ use super::answer::{Answer, ExerciseLink, find_exercise_link};
 use super::sheet::Sheet;
 use super::table::{excerpt, single_line};
 use crate::exercise::baked_settings::without_baked_settings;
+use crate::exercise::linked_defaults::as_in_old_link;
 use crate::exercise::{Criterion, Exercise, parse_exercise};
 use conclave_engine::scenarios::Scenario;
 use conclave_formats::document::{DocumentError, first_message};
@@ -153,7 +154,7 @@ impl LibraryEntry {
             _ => format!("#/learn/exercises/own?e={}", exercise.to_url_payload()),
         };
         let (title, description, settings) = Default::default();
-        let base = Scenario { title, description, settings, seed: 0, ..exercise.base.clone() };
+        let base = as_in_old_link(Scenario { title, description, settings, seed: 0, ..exercise.base.clone() });
         let (title, about, hints) = Default::default();
         let task = Exercise { title, about, hints, base, level: 1, par: None, solution: None, ..exercise.clone() };
         LibraryEntry { exercise, origin, fragment, task: task.to_url_payload() }

@@ -68,6 +68,14 @@ fn settings_that_an_earlier_release_added_are_not_the_students_changes() {
 }
 
 #[test]
+fn old_answer_has_the_transport_that_its_exercise_spells_out() {
+    let file = ETCD_EXERCISE.replace("settings:", "network: { transport: default }, settings:");
+    let exercise = parse_exercise(&file).expect("a valid exercise");
+    let answer = parse_submission("{ algorithm: raft, settings: { preset: etcd } }").expect("a valid answer");
+    assert_eq!(exercise.grade(&answer), exercise.grade(&exercise.baseline_run(1)));
+}
+
+#[test]
 fn exercise_ignores_a_retired_setting_in_its_allow_list() {
     let allowing = |allow: &str| parse_exercise(&ETCD_EXERCISE.replace("isolate", allow)).expect(allow);
     for allow in ["[isolate, etcd_edge_cases]", "{ isolate: true, etcd_edge_cases: 1 }", "'isolate, etcd_edge_cases'"] {

@@ -120,14 +120,14 @@ fn outages_are_compared_only_under_one_definition() {
 fn other_faults_are_summed_up_with_their_timeout_and_real_fencing() {
     let side = |id: &str, schedule: &str| {
         let (algorithm, schedule) = (Algorithm::by_id(id).unwrap(), FaultSchedule::by_id(schedule).unwrap());
-        let scenario = comparison_scenario(algorithm, FencingMode::On, schedule);
+        let scenario = comparison_scenario(algorithm, FencingMode::Auto, schedule);
         Side { name: id.into(), stats: ComparisonStats::new(play(&scenario, 5 * SECOND).sim(), &scenario, None) }
     };
     assert_eq!(side("raft", "none").stats.unavailable, 0, "startup doesn't count");
     assert!(verdict(&side("bully", "crash").stats).ends_with("with a 310 ms timeout."));
     let sides = ["raft", "bully"].map(|id| side(id, "minority"));
     assert!(verdict(&sides[1].stats).ends_with("sold twice without fencing."));
-    assert!(conclusion(&sides).starts_with("Only the store in raft checks fencing tokens."));
+    assert!(conclusion(&sides).starts_with("In bully, the writes carry no fencing token"));
 }
 
 #[test]
@@ -183,4 +183,19 @@ fn fencing_gets_credit_only_where_it_rejected_a_write() {
     assert!(unused.starts_with("Only the store in zab checks fencing tokens, but it hasn't had to"), "{unused}");
     let one = conclusion(&[side("zab", FencingMode::On), side("raft", FencingMode::On)]);
     assert!(one.starts_with("The token check protects the store in raft. In zab, it hasn't had to"), "{one}");
+}
+
+#[test]
+fn a_store_that_gets_no_tokens_is_not_said_to_skip_the_check() {
+    let side = |id: &str, fencing| {
+        let scenario =
+            comparison_scenario(Algorithm::by_id(id).unwrap(), fencing, FaultSchedule::by_id("pause").unwrap());
+        Side { name: id.into(), stats: ComparisonStats::new(play(&scenario, 12 * SECOND).sim(), &scenario, None) }
+    };
+    for other in ["raft", "bully"] {
+        let text = conclusion(&[side("lease", FencingMode::Auto), side(other, FencingMode::Auto)]);
+        assert!(text.contains("carry no fencing token") && !text.contains("check"), "{text}");
+    }
+    let text = conclusion(&[side("lease", FencingMode::On), side("ring", FencingMode::On)]);
+    assert!(text.contains("the store issues") && text.contains("block each other"), "{text}");
 }

@@ -21,7 +21,7 @@ pub struct NetworkConfig {
     /// Bounds of the disk write latency. `(0, 0)` makes writes instant.
     pub disk_latency: (Micros, Micros),
     pub transport: NetworkTransport,
-    /// Whether `NetworkTransport::Auto` means TCP. A scenario sets this when it opens.
+    /// Whether `NetworkTransport::Preset` means TCP. A scenario sets this when it opens.
     pub preset_uses_tcp: bool,
 }
 
@@ -32,14 +32,14 @@ pub enum NetworkTransport {
     Datagram,
     Tcp,
     /// As the protocol's preset says.
-    Auto,
+    Preset,
 }
 
 impl NetworkConfig {
     /// Whether all the protocol's messages travel over TCP, whichever `Transport` the protocol asks for.
     #[inline]
     pub fn is_tcp(&self) -> bool {
-        self.transport == NetworkTransport::Tcp || self.transport == NetworkTransport::Auto && self.preset_uses_tcp
+        self.transport == NetworkTransport::Tcp || self.transport == NetworkTransport::Preset && self.preset_uses_tcp
     }
 
     /// The key of the `loss` setting.
@@ -58,7 +58,7 @@ impl Default for NetworkConfig {
             loss: 0,
             duplicate: 0,
             disk_latency: (0, 0),
-            transport: NetworkTransport::Auto,
+            transport: NetworkTransport::Preset,
             preset_uses_tcp: false,
         }
     }
@@ -75,8 +75,8 @@ impl Settings for NetworkConfig {
         [4, "duplicate"] duplicate: Probability;
         [5, "disk"] disk_latency: Range(DISK_LATENCY_BOUNDS);
         [6, "transport"] transport: Choice(
-            &["datagram", "tcp", "auto"],
-            [NetworkTransport::Datagram, NetworkTransport::Tcp, NetworkTransport::Auto]
+            &["datagram", "tcp", "preset"],
+            [NetworkTransport::Datagram, NetworkTransport::Tcp, NetworkTransport::Preset]
         );
     }
 }
