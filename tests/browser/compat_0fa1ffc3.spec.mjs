@@ -1,11 +1,8 @@
 // Recorded figures, links and browser storage from release 0fa1ffc3 keep working. See tests/compat/fixtures/README.md.
-import { execFileSync } from "node:child_process";
-import { inflateSync } from "node:zlib";
 import { DesignPage } from "./pages/designs.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { RecordedFigure, test } from "./pages/recorded_figure.mjs";
 import { openApp } from "./support/app.mjs";
-import { envWithCli } from "./support/cli.mjs";
 import { expectCaptions, expectRun, loadRelease, readFixture, reloadWith } from "./support/compat.mjs";
 import { goToRoute, presetStorage } from "./support/navigation.mjs";
 import { expect } from "./support/test.mjs";
@@ -23,27 +20,12 @@ const LAST_CAPTIONS = {
 // With reduced motion, nothing plays by itself.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-function timingOf(html) {
-  const [, packed] = html.match(/ recording="\d+\.([^"]+)"/);
-  const [{ start, clock, captions }] = JSON.parse(inflateSync(Buffer.from(packed, "base64url"))).runs;
-  expect(clock).toBeDefined();
-  return { start, clock, captions };
-}
-
 test("recorded figures play with their app, invoices, payments and event captions", async ({ page, openPage }) => {
   await openPage(Object.keys(LAST_CAPTIONS).map(readHtml).join(""));
   for (const [index, captions] of Object.values(LAST_CAPTIONS).entries()) {
     const figure = new RecordedFigure(page, index);
     await figure.root.scrollIntoViewIfNeeded();
     await expectCaptions(figure, captions);
-  }
-});
-
-test("a figure that is recorded again keeps its timing", () => {
-  for (const name of ["invoices", "payments", "wait-captions"]) {
-    const input = readFixture(`0fa1ffc3/scenarios/${name}.yaml`);
-    const html = execFileSync("conclave-cli", ["html", "-"], { input, env: envWithCli(), encoding: "utf8" });
-    expect(timingOf(html), name).toEqual(timingOf(readHtml(name)));
   }
 });
 

@@ -152,8 +152,9 @@ fn extreme_retries_are_refused_with_the_limit() {
 #[test]
 fn a_request_that_the_app_gave_up_on_counts_even_if_it_was_applied_twice() {
     let costs = ["true", "false"].map(|ids| {
-        let report =
-            text(&format!("{{{KAFKA}, app: {{preset: steady, request_ids: {ids}}}, until: 30s, script: [{{at: 10s, crash: 3}}]}}"));
+        let report = text(&format!(
+            "{{{KAFKA}, app: {{preset: steady, request_ids: {ids}}}, until: 30s, script: [{{at: 10s, crash: 3}}]}}"
+        ));
         report.lines().find_map(|line| line.split_once(", and gave up on")).unwrap().1.to_owned()
     });
     assert_eq!(costs[0], costs[1]);

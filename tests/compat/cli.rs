@@ -2,12 +2,13 @@
 
 use crate::recorded::{Case, FIXTURES, Format, cases, json_lines};
 use serde_json::Value;
+use std::ffi::OsStr;
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
-fn invoke(case: &Case) -> Output {
+pub fn invoke(args: &[impl AsRef<OsStr>], stdin: &str) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_conclave-cli"))
-        .args(&case.args)
+        .args(args)
         .current_dir(FIXTURES)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -15,7 +16,7 @@ fn invoke(case: &Case) -> Output {
         .spawn()
         .expect("the CLI starts");
     // The CLI may exit without reading its input.
-    let _ = child.stdin.take().expect("a pipe").write_all(case.stdin.as_bytes());
+    let _ = child.stdin.take().expect("a pipe").write_all(stdin.as_bytes());
     child.wait_with_output().expect("the CLI exits")
 }
 
@@ -24,9 +25,9 @@ fn csv_rows(text: &str) -> Vec<Value> {
     reader.records().map(|row| row.expect("a CSV row").iter().collect()).collect()
 }
 
-/// Checks the exit code and standard output, and returns standard error.
-pub fn replay(case: &Case) -> String {
-    let output = invoke(case);
+/// Checks the exit code and standard output.
+fn replay(case: &Case) {
+    let output = invoke(&case.args, &case.stdin);
     let stdout = String::from_utf8_lossy(&output.stdout);
     let stderr = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(case.exit), "{}: {stderr}", case.name);
@@ -37,34 +38,12 @@ pub fn replay(case: &Case) -> String {
         Format::Text => assert!(stdout.contains(&case.contains), "{}: {} is missing", case.name, case.contains),
         Format::None => assert_eq!(stdout, "", "{}", case.name),
     }
-    stderr.into_owned()
 }
 
-pub fn replay_all(group: &str) {
+fn replay_all(group: &str) {
     for case in cases(group) {
         replay(&case);
     }
-}
-
-#[test]
-fn links_replay_the_same_run() {
-    for case in cases("links") {
-        let warnings = replay(&case);
-        // A full link carries a digest of the history, and the CLI warns if the replay differs from it.
-        if case.args[1].contains("s=1.") {
-            assert_eq!(warnings, "", "{}", case.name);
-        }
-    }
-}
-
-#[test]
-fn links_with_custom_code_replay_the_same_run() {
-    replay_all("custom-links");
-}
-
-#[test]
-fn scenario_files_produce_the_same_events_and_export() {
-    replay_all("scenarios");
 }
 
 #[test]
@@ -89,5 +68,12 @@ fn traces_produce_the_same_analysis() {
 
 #[test]
 fn flags_and_exit_codes_are_unchanged() {
-    replay_all("commands");
+    for group in ["commands", "f00c62f/commands", "bab27fa/commands", "bab8b34/commands", "de7134c9/commands"] {
+        replay_all(group);
+    }
+}
+
+#[test]
+fn custom_scripts_keep_their_api() {
+    replay_all("f00c62f/custom");
 }

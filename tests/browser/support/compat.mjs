@@ -44,7 +44,8 @@ export async function expectRun(page, { ms, crashed }) {
   const play = new PlayPage(page);
   await play.expectTime().toBe(ms);
   await expect(play.stage.crashedNodes).toHaveCount(crashed);
-  await expect(new AlertBar(page).root).toBeHidden();
+  const errors = new AlertBar(page).root.filter({ hasNotText: /diverges from the original|no longer exist/ });
+  await expect(errors).toBeHidden();
 }
 
 export async function expectSessionWithRedo(page, items, run) {

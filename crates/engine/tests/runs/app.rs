@@ -13,7 +13,8 @@ const SAFE_CLUSTERS: [&str; 5] = [RAFT, "algorithm: paxos", "algorithm: zab", KA
 
 fn play(cluster: &str, app: &str, script: &str, seconds: u64) -> Player {
     let network = "network: { latency: [9ms, 11ms] }";
-    let mut player = open_document(&format!("{cluster}\nnodes: 3\n{network}\napp: {{ preset: steady, {app} }}\nscript: [{script}]"));
+    let mut player =
+        open_document(&format!("{cluster}\nnodes: 3\n{network}\napp: {{ preset: steady, {app} }}\nscript: [{script}]"));
     player.advance(seconds * SECOND);
     player
 }

@@ -33,7 +33,10 @@ fn one_stopped_broker_fails_and_duplicates_nothing() {
 
 #[test]
 fn plain_app_keeps_its_short_timeout() {
-    assert_eq!(count(&play("preset: kafka_4", "steady", "{ at: 20100ms, crash: leader }", 60), RequestFate::Failed), 36);
+    assert_eq!(
+        count(&play("preset: kafka_4", "steady", "{ at: 20100ms, crash: leader }", 60), RequestFate::Failed),
+        36
+    );
     assert_eq!(count(&play("preset: kafka_4", "steady", "{ at: 20100ms, crash: 3 }", 60), RequestFate::Duplicated), 33);
 }
 

@@ -28,7 +28,8 @@ pub(super) fn with_fencing_of(base: &Scenario, submission: &Scenario) -> Scenari
 
 /// `submission` with the transport of `base`, unless it sets its own.
 pub(super) fn with_transport_of(base: &Scenario, mut submission: Scenario) -> Scenario {
-    if (base.network.transport, submission.network.transport) == (NetworkTransport::Datagram, NetworkTransport::Preset) {
+    if (base.network.transport, submission.network.transport) == (NetworkTransport::Datagram, NetworkTransport::Preset)
+    {
         submission.network.transport = NetworkTransport::Datagram;
     }
     submission

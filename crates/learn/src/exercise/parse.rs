@@ -9,10 +9,11 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::SECOND;
 use conclave_formats::document::{
     ActionContext, BoundedInt, DocumentError, DocumentKind, DurationValue, ErrorList, ExerciseDocument, Located,
-    aliases, expect_integer, expect_list, expect_str, parse_document_with, parse_user_actions, retired_key, unknown_name_message,
+    aliases, expect_integer, expect_list, expect_str, parse_document_with, parse_user_actions, retired_key,
+    unknown_name_message,
 };
-use conclave_formats::syntax::parser::{Json, Value};
 use conclave_formats::parse_embedded_run;
+use conclave_formats::syntax::parser::{Json, Value};
 use conclave_text::t;
 
 /// Minimum simulated duration of a graded run if the exercise file has no `until` field.

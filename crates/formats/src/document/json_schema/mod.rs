@@ -173,7 +173,13 @@ fn app() -> Value {
     ];
     let preset = json!({ "enum": AppConfig::PRESETS.iter().map(|(name, _)| name).collect::<Vec<_>>() });
     let mut group = Object::default();
-    group.add("preset", described("The values to start from. `kafka` has those of Kafka's producer, and is the default in Kafka.", preset.clone()));
+    group.add(
+        "preset",
+        described(
+            "The values to start from. `kafka` has those of Kafka's producer, and is the default in Kafka.",
+            preset.clone(),
+        ),
+    );
     for (field, description) in AppConfig::FIELDS.iter().zip(descriptions) {
         let mut schema = setting(field, &Words::for_algorithm(""));
         schema["description"] = description.into();

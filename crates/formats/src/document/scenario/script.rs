@@ -5,12 +5,12 @@ use super::figure::{CAPTION_FIELD, WITH_ACTION, parse_caption_text, report_unquo
 use super::triggers::{parse_trigger, trigger_fields};
 use crate::document::did_you_mean::synonyms;
 use crate::document::did_you_mean::{closest_name, format_unknown_name};
+use crate::document::retired_settings::{RetiredNames, drop_from_script};
 use crate::document::setting_values::expect_duration;
 use crate::document::{
     ErrorList, Located, ValueError, duration_to_string, expect_integer, expect_list, parse_duration, retired_notice,
 };
 use crate::figure_rules::{FigureError, MAX_CAPTIONS};
-use crate::document::retired_settings::{RetiredNames, drop_from_script};
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::playback::UserAction;
 use conclave_engine::scenarios::{Caption, Condition, Entry, NAMED_CONDITIONS, Scenario, Trigger, normalize_name};

@@ -4,9 +4,9 @@ use super::action_parser::ActionContext;
 use super::disabled_rules;
 use super::targets::expect_processes;
 use crate::document::did_you_mean::misplaced_names;
+use crate::document::retired_key;
 use crate::document::setting_values::{expect_setting_value, find_field};
 use crate::document::{ErrorList, Located, aliases, unknown_name_message};
-use crate::document::retired_key;
 use crate::syntax::parser::Value as JsonValue;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{
