@@ -14,7 +14,7 @@
 # make compare-etcd   Run the same scenarios on real etcd and on the etcd preset. Needs etcd on PATH, or ETCD=PATH.
 # Targets install missing dependencies first. When run as root on Debian, the test targets use apt-get.
 
-.PHONY: help serve watch test tests test-packaging test-release check show golden pictures build package bench bench-raft-rs compare-etcd
+.PHONY: help serve test test-packaging test-release check show golden pictures build package bench bench-raft-rs compare-etcd
 .DEFAULT_GOAL := serve
 
 # Finds Rust in a shell that was opened before rustup installed it.
@@ -23,11 +23,11 @@ export PATH := $(PATH):$(or $(CARGO_HOME),$(HOME)/.cargo)/bin
 help:
 	@sed -n '/^$$/q; s/^# //p' Makefile
 
-serve watch:
+serve:
 	@scripts/install.sh
 	@node scripts/serve.mjs
 
-test tests:
+test:
 	@scripts/install.sh $(if $(FULL),full,tests)
 	@scripts/test.sh --quick $(if $(FULL),--full)
 
