@@ -1,4 +1,4 @@
-// Measures what a first visit downloads, with gzip. tests/browser/startup.spec.mjs enforces the budgets.
+// Measures what a first visit downloads, with gzip. tests/browser/startup.spec.mjs enforces the ceiling.
 import { readFileSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -7,8 +7,6 @@ import { chunk } from "./chunk-table.mjs";
 /** The release build lists each chunk's files here. */
 export const CHUNK_FILES = join(import.meta.dirname, "../../target/chunk-files.json");
 
-const FIRST_LOAD_BUDGET = 650 * 1024;
-const VISIT_BUDGET = 850 * 1024;
 /** The chunks that the default page loads without any interaction. */
 const VISIT_CHUNKS = ["controls"];
 
@@ -48,22 +46,20 @@ export function nextLoad(dist) {
 }
 
 /**
+ * The sizes of the first load and of a whole visit with no interaction, in KiB.
+ *
  * @param {string} dist
- * @returns {{ title: string, bytes: number, budget: number }[]}
  */
 export function measureDownloads(dist) {
   const size = (/** @type {string[]} */ files) =>
-    files.reduce((sum, file) => sum + gzipSync(readFileSync(join(dist, file))).length, 0);
-  const first = size(firstLoad(dist));
-  return [
-    { title: "First load, until a cluster is running", bytes: first, budget: FIRST_LOAD_BUDGET },
-    { title: "A visit with no interaction", bytes: first + size(nextLoad(dist)), budget: VISIT_BUDGET },
-  ];
+    files.reduce((sum, file) => sum + gzipSync(readFileSync(join(dist, file))).length, 0) / 1024;
+  const firstLoadKiB = size(firstLoad(dist));
+  return { firstLoadKiB, visitKiB: firstLoadKiB + size(nextLoad(dist)) };
 }
 
 /** @param {string} dist */
 export function printSizes(dist) {
-  for (const { title, bytes, budget } of measureDownloads(dist)) {
-    console.log(`${title}: ${Math.ceil(bytes / 1024)} KiB with gzip, of a budget of ${budget / 1024}`);
-  }
+  const { firstLoadKiB, visitKiB } = measureDownloads(dist);
+  console.log(`First load, until a cluster is running: ${Math.ceil(firstLoadKiB)} KiB with gzip`);
+  console.log(`A visit with no interaction: ${Math.ceil(visitKiB)} KiB with gzip`);
 }

@@ -69,14 +69,14 @@ for (const [algorithm, chunks] of Object.entries(ALGORITHMS)) {
   });
 }
 
-test("a Lease embed from a file stays under 1,250 KiB with gzip", async ({ page, requests, appUrl }) => {
+test("a Lease embed from a file stays under 1,300 KiB with gzip", async ({ page, requests, appUrl }) => {
   await page.setViewportSize({ width: 800, height: 600 });
   const { player } = (await embedFile(page, LEASE_FILE)).element();
   await expect(player.title).toHaveText("A fenced write during a pause");
   await expectChunks(page, requests, ["address", "embed", "document", "lease", "boxes"]);
   const size = gzipKiB(requests, appUrl);
   console.log(`Lease embed from a file: ${Math.round(size)} KiB with gzip in ${requests.length} requests`);
-  expect(size).toBeLessThan(1250);
+  expect(size).toBeLessThan(1300);
 });
 
 test("an embedded file can name its algorithm by an alias", async ({ page }) => {

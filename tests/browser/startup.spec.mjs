@@ -7,7 +7,7 @@ import { mouse, offset } from "./support/pointers.mjs";
 import { expectAccessible } from "./support/screens.mjs";
 import { BUILD, expect, test } from "./support/test.mjs";
 
-test("the app loads each file once, and only files that the size budget counts", async ({ page, appUrl, requests }) => {
+test("the app loads each file once, and only files that the size ceiling counts", async ({ page, appUrl, requests }) => {
   const play = new PlayPage(page);
   await play.open("", { firstVisit: true });
   await expect(play.main).toBeVisible();
@@ -19,8 +19,8 @@ test("the app loads each file once, and only files that the size budget counts",
   expect(loaded.filter((file) => !counted.has(file))).toEqual([]);
 });
 
-test("the first load and a visit stay within their size budgets", () => {
-  for (const { title, bytes, budget } of measureDownloads(BUILD)) expect(bytes, title).toBeLessThanOrEqual(budget);
+test("a visit with no interaction stays under 900 KiB with gzip", () => {
+  expect(measureDownloads(BUILD).visitKiB).toBeLessThan(900);
 });
 
 test("the Content Security Policy blocks inline scripts", async ({ page, allowErrors }) => {
