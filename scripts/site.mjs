@@ -10,6 +10,7 @@ import { writeHashedFolder } from "./build/digest.mjs";
 import { writeElement } from "./build/element.mjs";
 import { writeGallery } from "./build/gallery.mjs";
 import { LOCALES, SOURCE_LANGUAGE, catalog, catalogNames, languages, pageText, translate } from "./locales.mjs";
+import { escapeHtml } from "./pages/html.mjs";
 import { writeStaticPages } from "./pages/index.mjs";
 import { writeSearchIndexes } from "./site_search/write.mjs";
 
@@ -130,14 +131,6 @@ function rewrite(file, change) {
  */
 function fill(template, text) {
   return template.replace(/\{\{(page-[a-z-]+)\}\}/g, (_, id) => text(id));
-}
-
-/**
- * @param {string} text
- * @returns {string}
- */
-function escapeHtml(text) {
-  return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 /**

@@ -8,7 +8,6 @@ error-nested-too-deep = Werte sind mehr als { $limit } Ebenen tief verschachtelt
 error-trailing-content = unerwarteter Inhalt nach dem Ende des Dokuments; eine Datei darf nur ein Dokument enthalten
 error-missing-braces = kommagetrennte Felder gehören in geschweifte Klammern, etwa {"{"} "algorithm": "raft" {"}"}
 error-expected-value = Wert erwartet; gefunden: { $found }
-error-expected-quoted-value = Wert erwartet; Strings gehören in doppelte Anführungszeichen
 error-expected-list-separator = ',' oder ']' in einer Liste erwartet; gefunden: { $found }
 error-expected-field-name = Feldname erwartet; gefunden: { $found }
 error-expected-colon = ':' nach dem Feldnamen erwartet; gefunden: { $found }
@@ -354,7 +353,7 @@ url-no-trial = Die URL bezeichnet keinen Lauf dieses Experiments.
 ## Importing the wrong kind of file
 
 # The messages in this section follow a file name.
-files-not-a-scenario = ist offenbar { $format } und keine Conclave-Datei; ein minimales Szenario ist {"{"} "algorithm": "raft" {"}"}
+files-not-a-scenario = ist keine Conclave-Datei; ein minimales Szenario ist {"{"} "algorithm": "raft" {"}"}
 files-is-experiment = ist ein Laborexperiment und kein Szenario; führe es mit "conclave-cli lab" aus
 files-is-exercise = ist eine Übung; bewerte Antworten mit "conclave-cli grade" oder führe das Szenario im Feld "base" aus
 files-is-scene-list = ist eine Szenenliste für den Unterricht; öffne sie in der Web-App unter Lernen > Meine Szenen
@@ -363,26 +362,6 @@ files-scenario-not-exercise = ist ein Szenario und keine Übung; für eine Übun
 files-scenario-not-experiment = ist ein Szenario und kein Experiment; führe es mit "conclave-cli run" aus oder verwende es als "base" eines Experiments
 files-is-trainer-progress = enthält gespeicherten Trainer-Fortschritt und kein Szenario; importiere ihn in der Web-App unter Lernen > Trainer
 files-is-lesson = ist eine eingebaute Lektion und kein Szenario; führe ihren Abschnitt "run" oder "base" aus oder prüfe die Datei mit "cargo test --test learn"
-
-## File formats, inserted as $format above
-
-files-format-html = eine Webseite (HTML)
-files-format-xml = XML
-files-format-script = ein Skript
-files-format-log = eine Logdatei (analysiere sie mit "conclave-cli log")
-files-format-cli-output = eine Ausgabe von conclave-cli
-files-format-escaped = ein maskierter String (mit \ vor jedem Anführungszeichen)
-files-format-source = Quellcode
-files-format-diff = ein Diff
-files-format-diagram = ein Mermaid- oder Graphviz-Diagramm
-files-format-email = eine E-Mail
-files-format-table = eine Tabelle
-files-format-json-lines = JSON Lines (ein Objekt pro Zeile)
-files-format-ini = eine INI- oder TOML-Datei
-files-format-markdown = Markdown mit mehreren Codeblöcken (lesbar ist nur einer)
-files-format-plain-text = reiner Text
-files-format-other-config = die Konfiguration eines anderen Programms
-files-format-rtf = formatierter Text (RTF)
 
 ## Errors of an embed. Command and parameter names are not translated.
 

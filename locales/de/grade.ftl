@@ -5,16 +5,13 @@ gradebook-error-unpacked-too-large = Die Arbeitsmappe enthält mehr als { $megab
 gradebook-error-too-many-rows = Die Datei hat mehr als { $thousands }.000 Zeilen. Teile sie in kleinere Dateien auf.
 gradebook-error-too-many-columns = Die Datei hat mehr als { $thousands }.000 Spalten. Entferne nicht benötigte Spalten.
 gradebook-error-too-many-cells = Die Datei hat mehr als { $millions } Mio. Zellen. Entferne nicht benötigte Spalten oder teile die Datei auf.
-gradebook-error-wrong-type = Das ist { $kind }. Exportiere die Antworten als CSV, TSV oder xlsx.
-gradebook-format-json = eine JSON-Datei
-gradebook-error-old-workbook = Das ist eine alte (.xls) oder passwortgeschützte Arbeitsmappe. Speichere sie ohne Passwort als xlsx oder als CSV.
+gradebook-error-not-a-table = Das ist keine Tabelle. Exportiere die Antworten als CSV, TSV oder xlsx.
+gradebook-error-not-unicode = Die Datei ist weder Unicode-Text noch eine lesbare Arbeitsmappe. Speichere sie als "CSV UTF-8" oder ohne Passwort als xlsx.
 gradebook-error-workbook = Diese Datei ist eine beschädigte Arbeitsmappe oder ein anderes Archiv wie .ods, .numbers oder .zip. Entpacke sie oder speichere sie als xlsx oder CSV.
-gradebook-error-utf16 = Die Datei ist abgeschnitten oder beschädigt: Ein UTF-16-Zeichen ist unvollständig. Exportiere sie erneut.
 gradebook-error-unclosed-quote = In Zeile { $row }, die mit "{ $start }" beginnt, wird ein Anführungszeichen nicht geschlossen. Entferne oder verdopple es.
 gradebook-error-unknown-exercise = Es gibt keine mitgelieferte Aufgabe mit der ID „{ $id }“.
 gradebook-error-not-an-exercise-link = Dieser Link öffnet keine Aufgabe. Verwende den Link, den du an deinen Kurs verteilt hast.
 gradebook-error-invalid-exercise = Das ist keine gültige Aufgabe: { $reason }
-gradebook-legacy-encoding = Die Datei ist kein UTF-8 und wurde als Windows-1252 gelesen. Falls Namen falsch aussehen, speichere sie als "CSV UTF-8".
 gradebook-empty = Die Datei enthält keine Antworten.
 
 ## Columns, students and results

@@ -185,20 +185,7 @@ scenes-two-runs = Dieser Link vergleicht zwei Läufe, eine Szene kann aber nur e
 
 ## Importing the wrong kind of file
 
-files-not-utf8 = ist kein gültiges UTF-8; speichere die Datei mit der Kodierung UTF-8
-files-invalid-utf16 = ist abgeschnitten oder beschädigt: Ein UTF-16-Zeichen ist unvollständig
-
-## File formats, inserted as $format
-
-files-format-image = ein Bild
-files-format-pdf = eine PDF-Datei
-files-format-compressed = eine komprimierte Datei
-files-format-zip = ein ZIP-Archiv oder Office-Dokument
-files-format-office = ein Office-Dokument
-files-format-executable = ein ausführbares Programm
-files-format-media = eine Audio- oder Videodatei
-files-format-database = eine Datenbank
-files-format-binary = eine Binärdatei
+files-not-unicode = ist kein Unicode-Text; speichere die Datei mit der Kodierung UTF-8
 
 ## Errors of an embed. Command and parameter names are not translated.
 
@@ -208,7 +195,7 @@ embed-traces-only = Dieser Frame zeigt einen Trace und kann nur andere Traces la
 ## Experiment results (CSV)
 
 error-results-empty = die Datei enthält keine Zeilen
-error-results-binary = dies ist { $format }; speichere die Zeilen als CSV
+error-results-not-unicode = dies ist kein Unicode-Text; speichere die Zeilen als "CSV UTF-8"
 error-results-columns = die Zeile passt nicht zu diesem Experiment; erwartet werden die Spalten { $header }
 error-results-order = erwartet wird die Zeile für Seed { $seed }, { $case }
 error-results-value = "{ $value }" ist kein gültiger Seed oder Messwert; erwartet wird eine ganze Zahl ohne Tausendertrennzeichen

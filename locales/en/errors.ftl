@@ -8,7 +8,6 @@ error-nested-too-deep = values are nested more than { $limit } levels deep
 error-trailing-content = unexpected content after the end of the document; a file can contain only one document
 error-missing-braces = comma-separated fields must be enclosed in braces, as in {"{"} "algorithm": "raft" {"}"}
 error-expected-value = expected a value, found { $found }
-error-expected-quoted-value = expected a value; strings must be in double quotes
 error-expected-list-separator = expected ',' or ']' in a list, found { $found }
 error-expected-field-name = expected a field name, found { $found }
 error-expected-colon = expected ':' after the field name, found { $found }
@@ -354,7 +353,7 @@ url-no-trial = The URL does not identify a run in this experiment.
 ## Importing the wrong kind of file
 
 # The messages in this section follow a file name.
-files-not-a-scenario = appears to be { $format }, not a Conclave file; a minimal scenario is {"{"} "algorithm": "raft" {"}"}
+files-not-a-scenario = isn't a Conclave file; a minimal scenario is {"{"} "algorithm": "raft" {"}"}
 files-is-experiment = is a lab experiment, not a scenario; run it with "conclave-cli lab"
 files-is-exercise = is an exercise; grade answers with "conclave-cli grade", or run the scenario in its "base" field
 files-is-scene-list = is a list of scenes for a class; open it in the web app under Learn > My scenes
@@ -363,26 +362,6 @@ files-scenario-not-exercise = is a scenario, not an exercise; to create an exerc
 files-scenario-not-experiment = is a scenario, not an experiment; run it with "conclave-cli run", or use it as the "base" of an experiment
 files-is-trainer-progress = contains saved Trainer progress, not a scenario; import it in the web app under Learn > Trainer
 files-is-lesson = is a built-in lesson file, not a scenario; run its "run" or "base" section, or validate the file with "cargo test --test learn"
-
-## File formats, inserted as $format above
-
-files-format-html = a web page (HTML)
-files-format-xml = XML
-files-format-script = a script
-files-format-log = a log file (use "conclave-cli log" to analyze it)
-files-format-cli-output = output from conclave-cli
-files-format-escaped = an escaped string (with a \ before each quote)
-files-format-source = source code
-files-format-diff = a diff
-files-format-diagram = a Mermaid or Graphviz diagram
-files-format-email = an email
-files-format-table = a table
-files-format-json-lines = JSON Lines (one object per line)
-files-format-ini = an INI or TOML file
-files-format-markdown = Markdown with multiple code blocks (only one can be read)
-files-format-plain-text = plain text
-files-format-other-config = configuration for another program
-files-format-rtf = rich text (RTF)
 
 ## Errors of an embed. Command and parameter names are not translated.
 

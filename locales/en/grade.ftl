@@ -5,16 +5,13 @@ gradebook-error-unpacked-too-large = The workbook holds more than { $megabytes }
 gradebook-error-too-many-rows = The file has more than { $thousands },000 rows. Split it into smaller files.
 gradebook-error-too-many-columns = The file has more than { $thousands },000 columns. Remove the columns that you don't need.
 gradebook-error-too-many-cells = The file has more than { $millions } million cells. Remove the columns that you don't need, or split the file.
-gradebook-error-wrong-type = This is { $kind }. Export the answers as CSV, TSV or xlsx.
-gradebook-format-json = a JSON file
-gradebook-error-old-workbook = This is an old (.xls) or password-protected workbook. Save it as xlsx without a password, or as CSV.
+gradebook-error-not-a-table = This isn't a table. Export the answers as CSV, TSV or xlsx.
+gradebook-error-not-unicode = This file isn't Unicode text or a readable workbook. Save it as "CSV UTF-8", or as xlsx without a password.
 gradebook-error-workbook = This file is a damaged workbook, or another kind of archive such as .ods, .numbers or .zip. Unzip it, or save it as xlsx or CSV.
-gradebook-error-utf16 = The file is truncated or corrupt: it contains an incomplete UTF-16 character. Export it again.
 gradebook-error-unclosed-quote = Row { $row }, which starts with "{ $start }", has an unclosed quotation mark. Remove the mark, or escape it by doubling it.
 gradebook-error-unknown-exercise = There is no built-in exercise with the ID “{ $id }”.
 gradebook-error-not-an-exercise-link = This link doesn't open an exercise. Use the link that you gave to your students.
 gradebook-error-invalid-exercise = This isn't a valid exercise: { $reason }
-gradebook-legacy-encoding = The file isn't UTF-8, so it was read as Windows-1252. If names look wrong, save it as "CSV UTF-8".
 gradebook-empty = The file contains no answers.
 
 ## Columns, students and results

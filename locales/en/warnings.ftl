@@ -187,20 +187,7 @@ scenes-two-runs = This link compares two runs, but a scene can show only one.
 
 ## Importing the wrong kind of file
 
-files-not-utf8 = is not valid UTF-8; save the file with UTF-8 encoding
-files-invalid-utf16 = is truncated or corrupt: it contains an incomplete UTF-16 character
-
-## File formats, inserted as $format
-
-files-format-image = an image
-files-format-pdf = a PDF file
-files-format-compressed = a compressed file
-files-format-zip = a ZIP archive or an office document
-files-format-office = an office document
-files-format-executable = an executable
-files-format-media = an audio or video file
-files-format-database = a database
-files-format-binary = a binary file
+files-not-unicode = isn't Unicode text; save the file with UTF-8 encoding
 
 ## Errors of an embed. Command and parameter names are not translated.
 
@@ -210,7 +197,7 @@ embed-traces-only = this frame shows a trace, so it can load only traces.
 ## Experiment results (CSV)
 
 error-results-empty = the file contains no rows
-error-results-binary = this is { $format }; save the rows as CSV
+error-results-not-unicode = this isn't Unicode text; save the rows as "CSV UTF-8"
 error-results-columns = the row does not match this experiment; expected the columns { $header }
 error-results-order = expected the row for seed { $seed }, { $case }
 error-results-value = "{ $value }" is not a valid seed or measurement; expected a whole number without thousands separators

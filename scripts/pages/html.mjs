@@ -20,11 +20,11 @@ const LINK = /\[([^[\]]*)\]\((https:\/\/[^)]*)\)/g;
  */
 export function markup(strings, ...values) {
   const text = strings.map((string) => string.replace(/\n\s+/g, "\n"));
-  return new Html(String.raw({ raw: text }, ...values.map((value) => [value].flat().map(escape).join(""))));
+  return new Html(String.raw({ raw: text }, ...values.map((value) => [value].flat().map(escapeHtml).join(""))));
 }
 
 /** @param {Value} value */
-function escape(value) {
+export function escapeHtml(value) {
   if (value instanceof Html) return value.markup;
   if (value === false || value === undefined) return "";
   return String(value).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
@@ -36,7 +36,7 @@ function escape(value) {
  * @param {string} text
  */
 export function linked(text) {
-  return new Html(escape(text).replace(LINK, '<a href="$2">$1</a>'));
+  return new Html(escapeHtml(text).replace(LINK, '<a href="$2">$1</a>'));
 }
 
 /**
@@ -63,7 +63,7 @@ export function bullets(lines) {
  */
 export function table(label, columns, rows) {
   const cell = (/** @type {Value} */ content, /** @type {number} */ index) =>
-    markup`<td>${escape(content) && markup`<span class="column-name">${columns[index + 1]} </span>`}${content}</td>`;
+    markup`<td>${escapeHtml(content) && markup`<span class="column-name">${columns[index + 1]} </span>`}${content}</td>`;
   const row = (/** @type {Value[]} */ [heading, ...cells]) =>
     markup`<tr><th scope="row">${heading}</th>${cells.map(cell)}</tr>`;
   return markup`<div class="scrolling-table" tabindex="0" role="group" aria-label="${label}"><table>

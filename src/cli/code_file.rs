@@ -4,7 +4,7 @@ use conclave_engine::scenarios::custom_code::{CUSTOM_ID, MAX_CODE_BYTES};
 use conclave_formats::document::{
     CodeFile, CodeProblem, DocumentError, code_too_long_message, inline_code_file, parse_document_with,
 };
-use conclave_formats::syntax::encoding_and_file_type::decode_text;
+use conclave_formats::syntax::decode_text;
 use conclave_formats::syntax::parser::{Json, Member};
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -39,7 +39,7 @@ fn read_code_file(path: &Path) -> Result<CodeFile, DocumentError> {
         read_regular_file(path).map_err(|error| DocumentError::at_line(1, format!("cannot read {name}: {error}")))?;
     let text = match bytes.len() > MAX_FILE_BYTES {
         true => Err(DocumentError::at_line(1, code_too_long_message())),
-        false => decode_text(bytes).map_err(DocumentError::from),
+        false => decode_text(&bytes).map_err(DocumentError::from),
     };
     match text {
         Ok(text) => Ok(CodeFile { path: name, text }),

@@ -115,11 +115,8 @@ fn load_exercise(argument: &str, library: &mut Library) -> Result<usize, Vec<Fil
 /// Grades the answers and returns the results as CSV.
 fn grade_file(args: &GradeArgs, library: &mut Library, exercise: usize) -> Result<String, AnswersError> {
     let report = |message: &dyn Display| print_stderr(format_args!("{}: {message}", args.answers));
-    let file = read_tables(&read_up_to(&args.answers, MAX_FILE_BYTES as u64 + 1)?)?;
-    if file.is_legacy_encoding {
-        report(&t!("gradebook-cli-warning", message = t!("gradebook-legacy-encoding")));
-    }
-    let mut sheets: Vec<Sheet> = file.tables.into_iter().map(|table| SheetReader::new(table).finish()).collect();
+    let tables = read_tables(&read_up_to(&args.answers, MAX_FILE_BYTES as u64 + 1)?)?;
+    let mut sheets: Vec<Sheet> = tables.into_iter().map(|table| SheetReader::new(table).finish()).collect();
     sheets.iter().for_each(|sheet| library.add_linked_exercises(sheet));
     let mut sheet = sheets.swap_remove(choose_sheet(args, &sheets, library, exercise)?);
     if let Some(row) = args.header_row {

@@ -1,7 +1,7 @@
 //! Reads input files and describes their problems.
 
 use conclave_formats::document::{DocumentError, MAX_ERRORS};
-use conclave_formats::syntax::encoding_and_file_type;
+use conclave_formats::syntax::decode_text;
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_text::t;
 use std::fmt::Display;
@@ -23,21 +23,12 @@ pub fn read_up_to(file: &str, limit: u64) -> io::Result<Vec<u8>> {
 pub fn read_text(file: &str) -> Result<String, ReadError> {
     // Allow for UTF-16, which takes two bytes per character plus a byte order mark.
     let limit = 2 * MAX_INPUT_BYTES + 2;
-    let mut bytes = read_up_to(file, limit as u64 + 1)?;
-    let fits = bytes.len() <= limit;
-    bytes.truncate(if fits { limit } else { 4_000 });
-    let text = encoding_and_file_type::decode_text(bytes).map_err(|error| ReadError::Content(error.into()));
-    if fits {
-        return text;
+    let bytes = read_up_to(file, limit as u64 + 1)?;
+    if bytes.len() > limit {
+        let message = t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20);
+        return Err(ReadError::Content(DocumentError::at_line(1, message)));
     }
-    let message = match text {
-        Err(ReadError::Content(problem)) if problem.line == 1 => problem.message,
-        text => match text.ok().and_then(|text| encoding_and_file_type::detect_text_format(&text)) {
-            Some(format) => t!("files-not-a-scenario", format),
-            None => t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20),
-        },
-    };
-    Err(ReadError::Content(DocumentError::at_line(1, message)))
+    decode_text(&bytes).map_err(|error| ReadError::Content(error.into()))
 }
 
 /// Reads a whole file, or standard input for `-`.

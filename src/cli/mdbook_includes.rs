@@ -4,7 +4,7 @@
 
 use crate::input::read_bytes;
 use conclave_formats::document::DocumentError;
-use conclave_formats::syntax::encoding_and_file_type::decode_text;
+use conclave_formats::syntax::decode_text;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
@@ -165,10 +165,8 @@ fn load(root: &Path, at: &Location, target: &str, depth: usize) -> Result<Source
     let (path, selector) = target.split_once(':').unwrap_or((target, ""));
     let file = directory(&at.file).join(path);
     let bytes = read_bytes(&root.join(&file).to_string_lossy()).map_err(|cause| error(cause.into()))?;
-    let text = decode_text(bytes).map_err(|cause| error(Cause::NotText(cause.into())))?;
-    // A byte order mark would end up in the middle of the including text.
-    let text = text.trim_start_matches('\u{feff}');
-    let (lines, locations): (Vec<&str>, Vec<Location>) = select_lines(text, selector)
+    let text = decode_text(&bytes).map_err(|cause| error(Cause::NotText(cause.into())))?;
+    let (lines, locations): (Vec<&str>, Vec<Location>) = select_lines(&text, selector)
         .into_iter()
         .map(|(content, line)| (content, Location { file: file.clone(), line }))
         .unzip();
@@ -209,7 +207,7 @@ mod tests {
     #[test]
     fn selectors_pick_the_same_lines_as_mdbook() {
         let text = "a\n# ANCHOR: all\nb\n# ANCHOR: all-inner\nc\n# ANCHOR_END: all-inner\n# ANCHOR_END: all\nd\n";
-        let numbers = |selector| select_lines(text, selector).into_iter().map(|(_, line)| line).collect::<Vec<_>>();
+        let numbers = |selector| select_lines(&text, selector).into_iter().map(|(_, line)| line).collect::<Vec<_>>();
         assert_eq!(numbers(""), [1, 2, 3, 4, 5, 6, 7, 8]);
         assert_eq!(numbers("3"), [3]);
         assert_eq!(numbers("7:"), [7, 8]);

@@ -62,10 +62,10 @@ test("the column menus change what is graded", async ({ page }) => {
   await expectResults(grade, ["Ann Lee: Not solved"]);
 });
 
-test("a PDF is rejected, and a workbook is graded against the teacher's exercise file", async ({ page }) => {
+test("a legacy encoding is refused, and a workbook is graded against the teacher's exercise file", async ({ page }) => {
   const grade = await openGrading(page);
-  await grade.answersFile.setInputFiles({ name: "scan.csv", mimeType: "text/csv", buffer: Buffer.from("%PDF-1.7") });
-  await expect(grade.alert).toContainText(["scan.csv: This is a PDF file"]);
+  await grade.answersFile.setInputFiles({ name: "a.csv", mimeType: "text/csv", buffer: Buffer.from("Zoë", "latin1") });
+  await expect(grade.alert).toContainText(["a.csv: This file isn't Unicode text"]);
   await grade.answersFile.setInputFiles(repoPath("crates/learn/tests/fixtures/hyperlinks.xlsx"));
   await grade.sheet.selectOption({ label: "Responses" });
   await grade.ownExercise.click();

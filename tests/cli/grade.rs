@@ -93,7 +93,6 @@ fn tables_are_parsed_in_many_formats_and_encodings() {
             "UTF-16 with tabs",
             [vec![0xff, 0xfe], utf16(&format!("Name\tLink\r\nZoë\t{link}\r\nDoe, Jane\t{link}\r\n"))].concat(),
         ),
-        ("Latin-1", semicolons.chars().map(|c| c as u8).collect()),
         ("empty rows, a title, and more columns", {
             format!("Week 3,,,\n,,,\nNo,Class,Name,Your answer\n1,4b,Zoë,{link}\n,,,\n2,4b,\"Doe, Jane\",{link}\n,,,\n")
                 .into_bytes()

@@ -89,13 +89,12 @@ fn lab_rows_can_be_read_after_a_spreadsheet_saved_them() {
     };
     let semicolons = save(b';', csv::QuoteStyle::Necessary);
     let utf16 = format!("\u{feff}{}", save(b'\t', csv::QuoteStyle::Necessary));
-    let variants: [Vec<u8>; 8] = [
+    let variants: [Vec<u8>; 7] = [
         semicolons.clone().into(),
         format!("\u{feff}{}", save(b',', csv::QuoteStyle::Always)).into(),
         format!("sep=;\n{semicolons};;;\n").replace('\n', "\r\n").into(),
         semicolons.replace("0.5%", "0,50%").replace("'=", "=").into(),
         utf16.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        semicolons.chars().map(|c| u8::try_from(c).unwrap_or(0xbf)).collect(),
         csv.replace('\n', ",\n").into(),
         csv.lines().flat_map(|line| ["notes,", line, "\n"]).collect::<String>().into(),
     ];
@@ -103,6 +102,8 @@ fn lab_rows_can_be_read_after_a_spreadsheet_saved_them() {
     for (index, variant) in variants.iter().enumerate() {
         assert_eq!(read(variant).as_ref(), Ok(&expected), "variant {index}");
     }
+    let latin_1: Vec<u8> = semicolons.chars().map(|c| u8::try_from(c).unwrap_or(0xbf)).collect();
+    assert!(read(&latin_1).expect_err("a legacy encoding").message.contains("UTF-8"));
     let ambiguous = read(b"seed;series;point;new_leader_us\n\n1;=1+1;0.5%;250.000").expect_err("250 or 250,000");
     assert!(ambiguous.line == 3 && ambiguous.message.contains("thousands separators"), "{ambiguous}");
     assert!(read(csv.replace("PreVote", "Other").as_bytes()).is_err());

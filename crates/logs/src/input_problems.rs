@@ -29,8 +29,8 @@ pub enum UnusedReason {
     OtherGroup,
     #[error("{}", t!("logs-unused-unknown-group"))]
     UnknownGroup,
-    #[error("{}", t!("logs-unused-binary", format))]
-    Binary { format: &'static str },
+    #[error("{}", t!("logs-unused-not-text"))]
+    NotText,
     #[error("{}", t!("logs-unused-compression", format, command))]
     UnsupportedCompression { format: &'static str, command: &'static str },
     #[error("{}", t!("logs-unused-zip-method"))]

@@ -48,12 +48,24 @@ export async function readSource(element) {
   throw new Error("{{page-embed-no-scenario}}");
 }
 
+/**
+ * @param {ArrayBuffer} bytes
+ * @param {string} file
+ */
+function decode(bytes, file) {
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    throw new Error("{{page-embed-not-utf8}}".replace("{file}", () => file));
+  }
+}
+
 /** @param {string} file */
 async function download(file) {
   const response = await fetch(new URL(file, document.baseURI)).catch(() => undefined);
   if (!response) throw new Error("{{page-embed-unreachable}}".replace("{file}", () => file));
+  const text = response.ok ? decode(await response.arrayBuffer(), file) : "";
   // Single-page apps and some static hosts answer a missing file with an HTML page.
-  const text = await response.text();
   if (response.ok && !/^\s*<(!doctype|html)/i.test(text)) return text;
   const message = response.ok ? "{{page-embed-html-file}}" : "{{page-embed-missing-file}}";
   throw new Error(message.replace("{status}", String(response.status)).replace("{file}", () => response.url || file));

@@ -1,7 +1,7 @@
 //! Errors in a document, each with its line and field path.
 
 use super::aliases;
-use crate::syntax::encoding_and_file_type::DecodeError;
+use crate::syntax::NotUnicode;
 use crate::syntax::parser::{Json, Member, Value};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use std::fmt;
@@ -63,9 +63,9 @@ impl fmt::Display for DocumentError {
     }
 }
 
-impl From<DecodeError> for DocumentError {
-    fn from(error: DecodeError) -> DocumentError {
-        DocumentError::at_line(error.line(), error.message())
+impl From<NotUnicode> for DocumentError {
+    fn from(error: NotUnicode) -> DocumentError {
+        DocumentError::at_line(error.line, error)
     }
 }
 

@@ -6,37 +6,30 @@ use super::error::{DocumentError, MAX_ERRORS};
 use super::from_json::field_names;
 use super::kind;
 use super::schema::{ExerciseDocument, ExperimentDocument, ScenarioDocument};
-use crate::syntax::encoding_and_file_type::detect_text_format;
 use crate::syntax::extract_fenced_block;
-use crate::syntax::parser::{self, Json, ParseOutput, Value};
+use crate::syntax::parser::{self, Json, Value};
 use conclave_text::t;
 
-/// Parses `text` and passes the tree to `convert`. Syntax errors and conversion errors are reported together.
+/// Parses `text` and passes the tree to `convert`. Parsing stops at the first syntax error.
 pub fn parse_document_with<T>(
     text: &str,
     convert: impl Fn(&Json) -> Result<T, Vec<DocumentError>>,
 ) -> Result<T, Vec<DocumentError>> {
-    let ParseOutput { mut json, errors: syntax_errors } = parser::parse_with_recovery(text);
-    let is_map = json.as_ref().is_some_and(|json| matches!(json.value, Value::Map(_)));
+    let parsed = parser::parse(text);
+    let is_map = parsed.as_ref().is_ok_and(|json| matches!(json.value, Value::Map(_)));
     // The document may be a code block in a pasted email or web page.
     if !is_map && let Some(inside) = extract_fenced_block(text) {
         return parse_document_with(&inside, convert);
     }
-    let mut errors: Vec<DocumentError> =
-        syntax_errors.into_iter().map(|error| DocumentError::at_line(error.line, error.message)).collect();
-    json.iter_mut().for_each(remove_extension_fields);
-    match json.map(|json| expect_document(&json).and_then(|()| convert(&json))) {
-        Some(Ok(value)) if errors.is_empty() => return Ok(value),
-        Some(Err(more)) => errors.extend(more),
-        _ => {}
-    }
-    if let Some(description) = detect_text_format(text) {
-        return Err(vec![DocumentError::at_line(1, t!("files-not-a-scenario", format = description))]);
-    }
-    errors.sort_by_key(|error| error.line);
-    errors.dedup();
-    errors.truncate(MAX_ERRORS);
-    Err(errors)
+    let mut json = parsed.map_err(|error| vec![DocumentError::at_line(error.line, error.message)])?;
+    remove_extension_fields(&mut json);
+    expect_document(&json)?;
+    convert(&json).map_err(|mut errors| {
+        errors.sort_by_key(|error| error.line);
+        errors.dedup();
+        errors.truncate(MAX_ERRORS);
+        errors
+    })
 }
 
 /// Removes the fields that are meant for other tools or only hold YAML anchors: `$schema` and `x-...`, at any depth.
@@ -62,13 +55,13 @@ fn expect_document(json: &Json) -> Result<(), Vec<DocumentError>> {
         Value::String(text) if text.split_once(':').is_some_and(|(name, _)| is_document_field(name.trim())) => {
             fail(t!("error-yaml-colon-space").into())
         }
-        Value::String(_) => fail(t!("files-not-a-scenario", format = t!("files-format-plain-text"))),
+        Value::String(_) => fail(t!("files-not-a-scenario").into()),
         Value::Map(members) if members.len() > 1 => {
             let mut names = members.iter().map(|member| member.name.as_str());
             // Let a config copied from a real system through, so that each setting gets its own hint.
             match names.clone().any(is_document_field) || names.all(misplaced_names::is_known_setting) {
                 true => Ok(()),
-                false => fail(t!("files-not-a-scenario", format = t!("files-format-other-config"))),
+                false => fail(t!("files-not-a-scenario").into()),
             }
         }
         _ => Ok(()),

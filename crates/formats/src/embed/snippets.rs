@@ -132,9 +132,7 @@ impl EmbedConfig {
 /// Escapes text for an HTML attribute or element, and puts it on one line. Braces are escaped too, because they start
 /// an expression in JSX.
 pub fn escape_html(text: &str) -> String {
-    // The ampersand comes first, so that the other entities aren't escaped twice.
-    let entities = [('&', "&amp;"), ('<', "&lt;"), ('>', "&gt;"), ('"', "&quot;"), ('{', "&#123;"), ('}', "&#125;")];
-    entities.into_iter().fold(printable(text), |text, (c, entity)| text.replace(c, entity))
+    html_escape::encode_double_quoted_attribute(&printable(text)).replace('{', "&#123;").replace('}', "&#125;")
 }
 
 /// Escapes the text of a Markdown link.

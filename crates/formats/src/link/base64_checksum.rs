@@ -1,13 +1,13 @@
 //! The text envelope of a share link: `<version>.<base64url>.<checksum>`.
 
 use super::LinkError;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 /// The format version that this build writes, and the newest that it reads.
 pub(crate) const VERSION: u32 = 1;
 
 pub const MAX_LINK_CHARS: usize = 65_536;
-
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /// Length of the checksum at the end of a link. Five base64 characters hold 30 bits.
 const CHECKSUM_CHARS: usize = 5;
@@ -20,12 +20,7 @@ pub fn encode_envelope(bytes: &[u8]) -> String {
 
 /// Encodes `bytes` as base64url, without padding.
 pub fn encode_base64(bytes: &[u8]) -> String {
-    let mut text = String::new();
-    for group in bytes.chunks(3) {
-        let bits = group.iter().fold(0u32, |bits, &byte| bits << 8 | u32::from(byte)) << (8 * (3 - group.len()));
-        (0..=group.len()).for_each(|index| text.push(base64_char(bits >> (18 - 6 * index))));
-    }
-    text
+    URL_SAFE_NO_PAD.encode(bytes)
 }
 
 /// Decodes `<version>.<base64url>.<checksum>` into its payload, verifying the checksum and version.
@@ -50,7 +45,7 @@ pub fn decode_envelope_with_limit(text: &str, max_len: usize) -> Result<Vec<u8>,
         return Err(LinkError::Corrupted);
     }
     match version.parse::<u32>() {
-        Ok(VERSION) => decode_base64(body).ok_or(LinkError::Corrupted),
+        Ok(VERSION) => URL_SAFE_NO_PAD.decode(body).map_err(|_| LinkError::Corrupted),
         Ok(version) if version > VERSION => Err(LinkError::UnsupportedVersion(version)),
         _ => Err(LinkError::Corrupted),
     }
@@ -67,39 +62,9 @@ pub fn trim_envelope(text: &str) -> String {
     if has_trailing_junk { text[..end].to_owned() } else { text.to_owned() }
 }
 
-fn base64_char(bits: u32) -> char {
-    char::from(ALPHABET[(bits & 63) as usize])
-}
-
-fn decode_base64(body: &str) -> Option<Vec<u8>> {
-    let mut out = Vec::with_capacity(body.len() * 3 / 4);
-    for group in body.as_bytes().chunks(4) {
-        let mut bits = 0u32;
-        for index in 0..4 {
-            let value = group.get(index).map_or(Some(0), |c| ALPHABET.iter().position(|known| known == c))?;
-            bits = bits << 6 | value as u32;
-        }
-        let bytes = [(bits >> 16) as u8, (bits >> 8) as u8, bits as u8];
-        let (used, unused) = bytes.split_at(group.len().checked_sub(1).filter(|&used| used > 0)?);
-        // Padding bits must be zero, so that each payload has exactly one encoding.
-        if unused.iter().any(|&byte| byte != 0) {
-            return None;
-        }
-        out.extend_from_slice(used);
-    }
-    Some(out)
-}
-
 /// The checksum of `text` for a share link: the top 30 bits of its CRC-32 (IEEE), in base64url.
 fn checksum(text: &str) -> String {
-    let mut crc = u32::MAX;
-    for &byte in text.as_bytes() {
-        crc ^= u32::from(byte);
-        for _ in 0..8 {
-            crc = crc >> 1 ^ if crc & 1 == 1 { 0xedb8_8320 } else { 0 };
-        }
-    }
-    (0..CHECKSUM_CHARS).map(|index| base64_char(!crc >> (26 - 6 * index))).collect()
+    encode_base64(&crc32fast::hash(text.as_bytes()).to_be_bytes())[..CHECKSUM_CHARS].to_owned()
 }
 
 #[cfg(test)]

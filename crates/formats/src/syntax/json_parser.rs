@@ -1,7 +1,6 @@
 //! Parses JSON, allowing comments, trailing commas, single quotes and unquoted field names.
 
-use super::error_recovery;
-use super::parser::{Json, MAX_DEPTH, Member, ParseOutput, SyntaxError, Value};
+use super::parser::{Json, MAX_DEPTH, Member, SyntaxError, Value};
 use conclave_text::messages::file_errors;
 use conclave_text::t;
 use jsonc_parser::ast::ObjectPropName;
@@ -28,22 +27,19 @@ pub struct JsonFailure {
     pub error: SyntaxError,
     /// Whether the input may be YAML instead, because JSON parsing failed at what could be an unquoted scalar.
     pub may_be_yaml: bool,
-    /// The input with this error fixed, if the fix is obvious.
-    pub repaired: Option<String>,
+    /// Whether JSON parsing failed at an unquoted word.
+    pub is_at_word: bool,
 }
 
-pub fn parse(text: &str) -> Result<ParseOutput, JsonFailure> {
+pub fn parse(text: &str) -> Result<Json, JsonFailure> {
     let parsed =
         parse_to_ast(text, &CollectOptions::default(), &PARSE_OPTIONS).map_err(|error| explain_error(text, &error))?;
-    let mut builder = TreeBuilder { text, offset: 0, line: 1, errors: Vec::new() };
+    let mut builder = TreeBuilder { text, offset: 0, line: 1 };
     let json = match &parsed.value {
         Some(value) => builder.convert(value, 0),
         None => Err(SyntaxError::new(1, t!("error-input-empty"))),
     };
-    match json {
-        Ok(json) => Ok(ParseOutput { json: Some(json), errors: builder.errors }),
-        Err(error) => Err(JsonFailure { error, may_be_yaml: false, repaired: None }),
-    }
+    json.map_err(|error| JsonFailure { error, may_be_yaml: false, is_at_word: false })
 }
 
 /// Converts the AST to a `Json` tree with line numbers. Offsets must be visited in increasing order.
@@ -51,8 +47,6 @@ struct TreeBuilder<'a> {
     text: &'a str,
     offset: usize,
     line: u32,
-    /// The recoverable syntax errors found so far, which don't stop parsing.
-    errors: Vec<SyntaxError>,
 }
 
 impl TreeBuilder<'_> {
@@ -85,12 +79,10 @@ impl TreeBuilder<'_> {
                         ObjectPropName::String(name) => name.value.clone().into_owned(),
                         ObjectPropName::Word(name) => name.value.to_owned(),
                     };
-                    let json = self.convert(&property.value, depth + 1)?;
-                    if names.insert(name.clone()) {
-                        members.push(Member { name, line, json });
-                    } else {
-                        self.errors.push(SyntaxError::new(line, t!("error-duplicate-field", name)));
+                    if !names.insert(name.clone()) {
+                        return Err(SyntaxError::new(line, t!("error-duplicate-field", name)));
                     }
+                    members.push(Member { name, line, json: self.convert(&property.value, depth + 1)? });
                 }
                 Value::Map(members)
             }
@@ -101,13 +93,13 @@ impl TreeBuilder<'_> {
 
 fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
     let at = error.range().start;
-    let line_at = |offset| TreeBuilder { text, offset: 0, line: 1, errors: Vec::new() }.line_at(offset);
+    let line_at = |offset| TreeBuilder { text, offset: 0, line: 1 }.line_at(offset);
     if let Some(start) = find_multiline_string(text, at) {
         let error = SyntaxError::new(line_at(start), t!("error-unterminated-string"));
-        return JsonFailure { error, may_be_yaml: false, repaired: None };
+        return JsonFailure { error, may_be_yaml: false, is_at_word: false };
     }
     let (before, found) = (text[..at].trim_end(), describe_next_char(text[at..].trim_start()));
-    let (is_word, expects_value) = (text[at..].starts_with(char::is_alphabetic), before.ends_with([',', ':', '[']));
+    let expects_value = before.ends_with([',', ':', '[']);
     let message = match error.kind() {
         ParseErrorKind::ExpectedComma => t!("error-missing-comma", found),
         ParseErrorKind::ExpectedColonAfterObjectKey => t!("error-expected-colon", found),
@@ -118,9 +110,6 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
         ParseErrorKind::UnterminatedObject => t!("error-unclosed-bracket", bracket = '{'),
         ParseErrorKind::UnterminatedCommentBlock => t!("error-unclosed-bracket", bracket = "/*"),
         ParseErrorKind::NestingDepthExceeded => t!("error-nested-too-deep", limit = MAX_DEPTH),
-        ParseErrorKind::UnexpectedWord | ParseErrorKind::UnexpectedToken if is_word => {
-            t!("error-expected-quoted-value").into()
-        }
         ParseErrorKind::UnexpectedCloseBrace | ParseErrorKind::UnexpectedColon if !expects_value => {
             t!("error-expected-list-separator", found)
         }
@@ -152,12 +141,8 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
             | ParseErrorKind::UnaryPlusNumbersNotAllowed
             | ParseErrorKind::NonFiniteNumbersNotAllowed
     );
-    let repaired = match error.kind() {
-        ParseErrorKind::ExpectedComma => error_recovery::insert_comma(text, at),
-        ParseErrorKind::ExpectedColonAfterObjectKey => error_recovery::insert_colon(text, at),
-        _ => error_recovery::fix_stray_punctuation(text, at),
-    };
-    JsonFailure { error: SyntaxError::new(line_at(at), message), may_be_yaml, repaired }
+    let is_at_word = text[at..].starts_with(char::is_alphabetic);
+    JsonFailure { error: SyntaxError::new(line_at(at), message), may_be_yaml, is_at_word }
 }
 
 /// The byte offset of a string literal that spans lines, searching up to byte `until`. Such a string usually means a

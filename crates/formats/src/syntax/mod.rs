@@ -1,14 +1,13 @@
 //! Text decoding, URL tokenizing, and JSON and YAML parsing and writing. JSON and YAML parse into the same tree, with
 //! line numbers.
 
-pub mod encoding_and_file_type;
-mod error_recovery;
 mod json_compact;
 mod json_conversions;
 mod json_parser;
 pub mod json_pretty;
 pub mod parser;
 mod pasted_text;
+mod unicode;
 pub(crate) mod url_tokenizer;
 mod yaml_parser;
 mod yaml_scalar;
@@ -17,4 +16,5 @@ mod yaml_writer;
 pub use json_compact::OrderedMap;
 pub use json_compact::{RawNumber, append_json_line, to_json_line};
 pub(crate) use pasted_text::extract_fenced_block;
+pub use unicode::{NotUnicode, decode_text};
 pub(crate) use yaml_writer::to_yaml;

@@ -1,9 +1,7 @@
 //! The `Json` tree, which keeps line numbers for error messages, and the entry point that parses JSON or YAML into it.
 
-use super::error_recovery::{self, MAX_REPAIRS, YamlTypo};
 use super::{json_parser, pasted_text, yaml_parser};
 use conclave_text::t;
-use std::borrow::Cow;
 
 /// Limits nesting so that no input can overflow the stack.
 pub(crate) const MAX_DEPTH: usize = 64;
@@ -65,22 +63,12 @@ impl Json {
 pub struct SyntaxError {
     pub line: u32,
     pub message: String,
-    /// The common YAML mistake that caused this error, if it is one that can be repaired automatically.
-    pub(super) typo: Option<YamlTypo>,
 }
 
 impl SyntaxError {
     pub(super) fn new(line: u32, message: impl Into<String>) -> SyntaxError {
-        SyntaxError { line, message: message.into(), typo: None }
+        SyntaxError { line, message: message.into() }
     }
-}
-
-/// The parsed tree and all syntax errors that were found.
-pub struct ParseOutput {
-    /// The tree after obvious errors were repaired, or `None` if the parser couldn't recover.
-    pub json: Option<Json>,
-    /// The syntax errors, in the order in which they were found.
-    pub errors: Vec<SyntaxError>,
 }
 
 /// Parses a single value in YAML 1.2 or in JSON, which may have comments and trailing commas.
@@ -88,54 +76,28 @@ pub struct ParseOutput {
 /// # Errors
 /// Fails if the text is malformed, too large or nested too deeply, or has a duplicate key.
 pub fn parse(text: &str) -> Result<Json, SyntaxError> {
-    let ParseOutput { json, errors } = parse_with_recovery(text);
-    match (json, errors.into_iter().min_by_key(|error| error.line)) {
-        (Some(json), None) => Ok(json),
-        (_, error) => Err(error.unwrap_or_else(|| SyntaxError::new(1, t!("error-input-empty")))),
-    }
-}
-
-/// Parses JSON or YAML, continuing past syntax errors where it can, and returns all of them.
-pub(crate) fn parse_with_recovery(text: &str) -> ParseOutput {
-    let failure = |error| ParseOutput { json: None, errors: vec![error] };
     if text.len() > MAX_INPUT_BYTES {
-        return failure(SyntaxError::new(1, t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20)));
+        return Err(SyntaxError::new(1, t!("error-input-too-large", megabytes = MAX_INPUT_BYTES >> 20)));
     }
     let text = pasted_text::unwrap_pasted_text(text);
     match first_significant_char(&text) {
-        None => failure(SyntaxError::new(1, t!("error-input-empty"))),
-        Some('{' | '[' | '"' | '\'') => parse_json_like(text),
+        None => Err(SyntaxError::new(1, t!("error-input-empty"))),
+        Some('{' | '[' | '"' | '\'') => parse_json_like(&text),
         Some(_) => yaml_parser::parse(&pasted_text::normalize_typography(&text, false)),
     }
 }
 
-fn parse_json_like(text: Cow<'_, str>) -> ParseOutput {
-    let failure = match json_parser::parse(&text) {
-        Ok(output) => return output,
+fn parse_json_like(text: &str) -> Result<Json, SyntaxError> {
+    let failure = match json_parser::parse(text) {
+        Ok(json) => return Ok(json),
         Err(failure) => failure,
     };
-    // Unquoted strings inside brackets are valid YAML.
-    if failure.may_be_yaml || !text.trim_start().starts_with(['{', '[']) {
-        let output = yaml_parser::parse(&pasted_text::normalize_typography(&text, true));
-        if output.json.is_some() && output.errors.is_empty() {
-            return output;
-        }
+    if !failure.may_be_yaml && text.trim_start().starts_with(['{', '[']) {
+        return Err(failure.error);
     }
-    let Some(mut text) = error_recovery::quote_bare_words(&text) else {
-        return ParseOutput { json: None, errors: vec![failure.error] };
-    };
-    let mut errors = Vec::new();
-    loop {
-        let failure = match json_parser::parse(&text) {
-            Ok(output) => return ParseOutput { errors: [errors, output.errors].concat(), ..output },
-            Err(failure) => failure,
-        };
-        errors.push(failure.error);
-        match failure.repaired.filter(|_| errors.len() < MAX_REPAIRS) {
-            Some(repaired) => text = repaired,
-            None => return ParseOutput { json: None, errors },
-        }
-    }
+    // Unquoted strings inside brackets are valid YAML, so the JSON parser's complaint about one would mislead.
+    let parsed = yaml_parser::parse(&pasted_text::normalize_typography(text, true));
+    parsed.map_err(|yaml_error| if failure.is_at_word { yaml_error } else { failure.error })
 }
 
 /// The first character after any whitespace and comments.

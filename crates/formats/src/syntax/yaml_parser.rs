@@ -1,33 +1,17 @@
 //! Parses YAML 1.2 into a `Json` tree, with specific messages for common mistakes.
 
-use super::error_recovery::{self, MAX_REPAIRS, YamlTypo, lacks_space_after_colon};
-use super::parser::{Json, MAX_DEPTH, MAX_INPUT_BYTES, Member, ParseOutput, SyntaxError, Value};
+use super::parser::{Json, MAX_DEPTH, MAX_INPUT_BYTES, Member, SyntaxError, Value};
 use super::yaml_scalar::resolve_scalar;
 use conclave_text::t;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, Span, StrInput};
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Parsing fails if YAML aliases expand to more values than this. A few nested aliases can produce billions.
 const MAX_EXPANDED_VALUES: usize = 100_000;
 
-/// Parses YAML, repairing obvious errors to find the later ones too.
-pub fn parse(text: &str) -> ParseOutput {
-    let mut text = Cow::Borrowed(text);
-    let mut errors = Vec::new();
-    loop {
-        let (result, recovered) = TreeBuilder::parse(&text);
-        let error = match result {
-            Ok(json) => return ParseOutput { json: Some(json), errors: [errors, recovered].concat() },
-            Err(error) => error,
-        };
-        let repaired = error_recovery::repair_yaml(&text, &error).filter(|_| errors.len() < MAX_REPAIRS);
-        errors.push(error);
-        match repaired {
-            Some(repaired) => text = Cow::Owned(repaired),
-            None => return ParseOutput { json: None, errors: [errors, recovered].concat() },
-        }
-    }
+pub fn parse(text: &str) -> Result<Json, SyntaxError> {
+    let parser = Parser::new_from_str(text);
+    TreeBuilder { text, parser, anchors: BTreeMap::new(), expanded: 0, expanded_bytes: 0 }.parse_document()
 }
 
 fn start_line(span: Span) -> u32 {
@@ -44,19 +28,9 @@ struct TreeBuilder<'a> {
     expanded: usize,
     /// The length of all strings, numbers and keys that aliases have copied so far.
     expanded_bytes: usize,
-    /// The recoverable syntax errors found so far, which don't stop parsing.
-    errors: Vec<SyntaxError>,
 }
 
 impl<'a> TreeBuilder<'a> {
-    /// Returns the tree or the fatal error, along with the non-fatal errors.
-    fn parse(text: &'a str) -> (Result<Json, SyntaxError>, Vec<SyntaxError>) {
-        let parser = Parser::new_from_str(text);
-        let mut builder =
-            TreeBuilder { text, parser, anchors: BTreeMap::new(), expanded: 0, expanded_bytes: 0, errors: Vec::new() };
-        (builder.parse_document(), builder.errors)
-    }
-
     fn parse_document(&mut self) -> Result<Json, SyntaxError> {
         let json = loop {
             match self.next_event()? {
@@ -75,8 +49,7 @@ impl<'a> TreeBuilder<'a> {
                 (Event::StreamEnd, _) => return Ok(json),
                 (_, span) => {
                     let line = document_line.unwrap_or(start_line(span));
-                    self.errors.push(SyntaxError::new(line, t!("error-trailing-content")));
-                    return Ok(json);
+                    return Err(SyntaxError::new(line, t!("error-trailing-content")));
                 }
             }
         }
@@ -102,8 +75,7 @@ impl<'a> TreeBuilder<'a> {
             Event::Alias(anchor) => return self.resolve_alias(anchor, line),
             Event::Scalar(text, style, anchor, tag) => {
                 let is_string = style != ScalarStyle::Plain || tag.is_some_and(|tag| tag.suffix == "str");
-                let value =
-                    if is_string { Value::String(text.into_owned()) } else { self.parse_plain_scalar(&text, line) };
+                let value = if is_string { Value::String(text.into_owned()) } else { parse_plain_scalar(&text, line)? };
                 (anchor, value)
             }
             Event::SequenceStart(anchor, _) => {
@@ -129,21 +101,6 @@ impl<'a> TreeBuilder<'a> {
         Ok(json)
     }
 
-    /// Resolves an unquoted scalar, after reporting and removing a `//` comment or a trailing comma.
-    fn parse_plain_scalar(&mut self, text: &str, line: u32) -> Value {
-        let mut scalar = text;
-        if let Some(comment) = if text.starts_with("//") { Some(0) } else { text.find(" //") } {
-            self.errors.push(YamlTypo::SlashComment.at_line(line));
-            scalar = text[..comment].trim_end();
-        }
-        // This only happens in block style, because a comma ends a scalar inside brackets.
-        if let Some(text) = scalar.strip_suffix(',') {
-            self.errors.push(SyntaxError::new(line, t!("error-yaml-trailing-comma")));
-            scalar = text;
-        }
-        resolve_scalar(scalar)
-    }
-
     fn parse_map(&mut self, is_flow_style: bool, depth: usize) -> Result<Value, SyntaxError> {
         let mut names = BTreeSet::new();
         let mut members = Vec::new();
@@ -159,34 +116,31 @@ impl<'a> TreeBuilder<'a> {
             };
             let key_line = start_line(span);
             if name.starts_with("//") {
-                return Err(YamlTypo::SlashComment.at_line(key_line));
+                return Err(SyntaxError::new(key_line, t!("error-yaml-comment")));
             }
             let (event, span) = self.next_event()?;
             if let Event::Scalar(text, ScalarStyle::Plain, _, None) = &event {
                 if text.is_empty() && is_flow_style {
                     // YAML parses `{ at:1s }` as a key without a value.
-                    if let Some((name, value)) = name.split_once(':').filter(|_| lacks_space_after_colon(&name)) {
-                        self.errors.push(YamlTypo::NoSpaceAfterColon.at_line(key_line));
-                        let json = Json { line: key_line, value: resolve_scalar(value) };
-                        members.push(Member { name: name.into(), line: key_line, json });
-                    } else {
-                        self.errors.push(SyntaxError::new(key_line, t!("error-expected-field-value", name)));
+                    if lacks_space_after_colon(&name) {
+                        return Err(SyntaxError::new(key_line, t!("error-yaml-colon-space")));
                     }
-                    continue;
+                    return Err(SyntaxError::new(key_line, t!("error-expected-field-value", name)));
                 }
                 if start_line(span) > key_line && lacks_space_after_colon(text) {
-                    return Err(YamlTypo::NoSpaceAfterColon.at_line(start_line(span)));
+                    return Err(SyntaxError::new(start_line(span), t!("error-yaml-colon-space")));
                 }
             }
-            let json = self.parse_value(event, span, depth + 1)?;
             if !names.insert(name.clone()) {
-                self.errors.push(SyntaxError::new(key_line, t!("error-duplicate-field", name)));
-            } else if !is_merge_key {
+                return Err(SyntaxError::new(key_line, t!("error-duplicate-field", name)));
+            }
+            let json = self.parse_value(event, span, depth + 1)?;
+            if !is_merge_key {
                 members.push(Member { name, line: key_line, json });
             } else if let Some(fields) = fields_to_merge(json) {
                 merge = Some((members.len(), fields));
             } else {
-                self.errors.push(SyntaxError::new(key_line, t!("error-yaml-merge-key")));
+                return Err(SyntaxError::new(key_line, t!("error-yaml-merge-key")));
             }
         }
         if let Some((position, mut fields)) = merge {
@@ -216,6 +170,26 @@ impl<'a> TreeBuilder<'a> {
             false => Ok(()),
         }
     }
+}
+
+/// Resolves an unquoted scalar. A `//` comment or a trailing comma in it is an error.
+fn parse_plain_scalar(text: &str, line: u32) -> Result<Value, SyntaxError> {
+    if text.starts_with("//") || text.contains(" //") {
+        return Err(SyntaxError::new(line, t!("error-yaml-comment")));
+    }
+    // This only happens in block style, because a comma ends a scalar inside brackets.
+    if text.ends_with(',') {
+        return Err(SyntaxError::new(line, t!("error-yaml-trailing-comma")));
+    }
+    Ok(resolve_scalar(text))
+}
+
+/// Whether a YAML line is missing the space after its key's colon, as in `nodes:5`.
+fn lacks_space_after_colon(line: &str) -> bool {
+    let entry = line.trim().trim_start_matches("- ");
+    let name = entry.split(|c: char| !c.is_alphanumeric() && c != '_' && c != '-').next().unwrap_or("");
+    let value = entry[name.len()..].strip_prefix(':');
+    !name.is_empty() && value.is_some_and(|value| !value.is_empty() && !value.starts_with([' ', '/']))
 }
 
 /// The fields of a merge key's value, in order of precedence. `None` unless it is a mapping or a list of mappings.
@@ -253,13 +227,13 @@ fn explain_error(text: &str, error: &ScanError) -> SyntaxError {
     let nearby_lines = text.lines().enumerate().skip(at.saturating_sub(2)).take(3);
     for (index, line) in nearby_lines {
         let indent = &line[..line.len() - line.trim_start().len()];
-        let typo = match line.trim_start() {
-            _ if indent.contains('\t') => YamlTypo::TabIndentation,
-            rest if rest.starts_with("//") => YamlTypo::SlashComment,
-            rest if index < at && lacks_space_after_colon(rest) => YamlTypo::NoSpaceAfterColon,
+        let message = match line.trim_start() {
+            _ if indent.contains('\t') => t!("error-yaml-tabs"),
+            rest if rest.starts_with("//") => t!("error-yaml-comment"),
+            rest if index < at && lacks_space_after_colon(rest) => t!("error-yaml-colon-space"),
             _ => continue,
         };
-        return typo.at_line(index as u32 + 1);
+        return SyntaxError::new(index as u32 + 1, message);
     }
     let message = match info {
         _ if info.contains("unknown anchor") => t!("error-yaml-unknown-anchor"),

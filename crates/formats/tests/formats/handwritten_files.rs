@@ -169,29 +169,23 @@ fn error_lines(text: &str) -> Vec<u32> {
 }
 
 #[test]
-fn syntax_and_validation_errors_are_reported_together() {
-    for (text, expected) in [
-        ("{\n\"algorithm\": \"raft\"\n\"nods\": 3,\n\"seed\" 7,,\n\"title\": [] }", vec![2, 3, 4, 4, 5]),
-        ("{ algorithm: raft,\n script: [{ at: 1s, crash: 1 }\n { at: 2s, restart: 9 }] }", vec![2, 3]),
-        ("algorithm: raft\nnodes:3\nseed: 1 // why\nseed: 2\nscript:\n\t- { at:1s, crash: 9 }", vec![2, 3, 4, 6, 6, 6]),
-        ("algorithm: raft\nnodes: 3\n---\nalgorithm: zab", vec![3]),
+fn only_the_first_syntax_error_is_reported() {
+    for (text, line) in [
+        ("{\n\"algorithm\": \"raft\"\n\"nods\": 3,\n\"seed\" 7,,\n\"title\": [] }", 2),
+        ("{ algorithm: raft,\n script: [{ at: 1s, crash: 1 }\n { at: 2s, restart: 9 }] }", 3),
+        ("algorithm: raft\nnodes:3\nseed: 1 // why\nseed: 2\nscript:\n\t- { at:1s, crash: 9 }", 2),
+        ("algorithm: raft\nnodes: 3\n---\nalgorithm: zab", 3),
     ] {
-        assert_eq!(error_lines(text), expected, "{text}: {:?}", error_messages(text));
+        assert_eq!(error_lines(text), [line], "{text}: {:?}", error_messages(text));
     }
-    // An unclosed bracket makes the rest ambiguous, so no further errors are reported.
-    assert_eq!(error_lines("{\n\"algorithm\": \"raft\",\n\"script\": [\n{ \"crash\": 1 }\n").len(), 1);
 }
 
 #[test]
-fn other_file_types_are_identified_in_a_single_error() {
+fn other_files_get_a_single_error() {
     for (text, name) in [
-        ("2024-05-01 10:00:00 INFO became leader\n2024-05-01 10:00:01 INFO x: y", "a log"),
-        ("<!doctype html>\n<title>x</title>", "a web page"),
-        ("Dear all,\nplease see below.", "plain text"),
-        ("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: x", "configuration for another program"),
+        ("Dear all,\nplease see below.", "isn't a Conclave file"),
+        ("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: x", "isn't a Conclave file"),
         ("base: { algorithm: raft }", "a lab experiment"),
-        ("tickTime=2000\ninitLimit=10", "INI"),
-        ("{\"kind\":\"summary\",\"algorithm\":\"raft\"}", "output from conclave-cli"),
         ("", "empty"),
     ] {
         let messages = error_messages(text);

@@ -13,12 +13,8 @@ const SAMPLE_ROWS: usize = 200;
 /// # Errors
 /// The text has an unclosed quotation mark, or too many rows, columns or cells.
 pub(super) fn read_table(text: &str) -> Result<Table, TableError> {
-    // The semicolon of an HTML entity must not count as a delimiter.
-    let text = text.replace("\r\n", "\n").replace('\r', "\n").replace("&amp;", "&").replace("&nbsp;", " ");
-    // Text pasted from a chat or notes app may be wrapped in a code fence.
-    let fenced = text.trim_start().strip_prefix("```").and_then(|text| text.split_once('\n'));
-    let text = fenced.map_or(text.as_str(), |(_, text)| text.trim_end().trim_end_matches('`'));
-    let (declared, text) = declared_delimiter(text);
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let (declared, text) = declared_delimiter(&text);
     let rows: Vec<Row> = match declared.or_else(|| detect_delimiter(text)) {
         Some(delimiter) => {
             let mut cells = 0;

@@ -42,4 +42,4 @@ pub use report::{Summary, all_columns_csv, detailed_csv, grades_csv, summarize};
 pub use sample::sample_csv;
 pub use sheet::{Sheet, SheetReader};
 pub use submissions::{Counting, IdenticalGroup, Submissions, list_students};
-pub use table::{MAX_FILE_BYTES, MAX_ROWS, Table, TableError, TableFile, read_tables};
+pub use table::{MAX_FILE_BYTES, MAX_ROWS, Table, TableError, read_tables};

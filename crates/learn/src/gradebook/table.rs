@@ -1,7 +1,7 @@
-//! Reads a file of answers into tables of text, whatever its format and encoding.
+//! Reads a file of answers into tables of text.
 
 use super::{delimited, xlsx};
-use conclave_formats::syntax::encoding_and_file_type::{DecodeError, DecodedText, decode_text_or_legacy};
+use conclave_formats::syntax::decode_text;
 use conclave_formats::url::is_invisible;
 use conclave_text::t;
 
@@ -13,14 +13,6 @@ pub(super) const MAX_COLUMNS: usize = 1_000;
 pub(super) const MAX_CELLS: usize = 1_000_000;
 /// Limit on the size of a workbook after decompression.
 pub(super) const MAX_UNPACKED_BYTES: usize = 50 << 20;
-
-/// The contents of a file: one table, or one for each visible sheet of a workbook.
-#[derive(Clone, Debug)]
-pub struct TableFile {
-    pub tables: Vec<Table>,
-    /// The file is not valid Unicode, so it was read as Windows-1252 and names may be garbled.
-    pub is_legacy_encoding: bool,
-}
 
 #[derive(Clone, Debug, Default)]
 pub struct Table {
@@ -57,54 +49,38 @@ pub enum TableError {
     TooManyColumns,
     #[error("{}", t!("gradebook-error-too-many-cells", millions = MAX_CELLS / 1_000_000))]
     TooManyCells,
-    #[error("{}", t!("gradebook-error-wrong-type", kind))]
-    WrongType { kind: &'static str },
-    #[error("{}", t!("gradebook-error-old-workbook"))]
-    OldOrEncryptedWorkbook,
+    #[error("{}", t!("gradebook-error-not-unicode"))]
+    NotUnicode,
+    #[error("{}", t!("gradebook-error-not-a-table"))]
+    NotATable,
     #[error("{}", t!("gradebook-error-workbook"))]
     UnreadableWorkbook,
-    #[error("{}", t!("gradebook-error-utf16"))]
-    InvalidUtf16,
     #[error("{}", t!("gradebook-error-unclosed-quote", row, start))]
     UnclosedQuote { row: usize, start: String },
 }
 
-/// Reads an xlsx workbook or delimited text, such as a CSV file or cells copied from a spreadsheet.
+/// Reads the visible sheets of an xlsx workbook, or delimited text, such as a CSV file or pasted cells.
 ///
 /// # Errors
 /// The file exceeds a limit, is damaged or has another format.
-pub fn read_tables(bytes: &[u8]) -> Result<TableFile, TableError> {
+pub fn read_tables(bytes: &[u8]) -> Result<Vec<Table>, TableError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(TableError::TooLarge);
     }
     if bytes.starts_with(b"PK\x03\x04") {
-        return Ok(TableFile { tables: xlsx::read_workbook(bytes)?, is_legacy_encoding: false });
+        return xlsx::read_workbook(bytes);
     }
-    if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
-        return Err(TableError::OldOrEncryptedWorkbook);
+    let text = decode_text(bytes).map_err(|_| TableError::NotUnicode)?;
+    if is_markup(&text) {
+        return Err(TableError::NotATable);
     }
-    let DecodedText { text, is_legacy_encoding } = decode_text_or_legacy(bytes).map_err(|error| match error {
-        DecodeError::Binary { format } => TableError::WrongType { kind: format },
-        DecodeError::InvalidUtf16 | DecodeError::NotUtf8 { .. } => TableError::InvalidUtf16,
-    })?;
-    let text = text.trim_start_matches('\u{feff}');
-    if let Some(kind) = other_text_format(text) {
-        return Err(TableError::WrongType { kind });
-    }
-    Ok(TableFile { tables: vec![delimited::read_table(text)?], is_legacy_encoding })
+    Ok(vec![delimited::read_table(&text)?])
 }
 
-/// Recognizes the export formats of learning platforms that would otherwise be misread as delimited text.
-fn other_text_format(text: &str) -> Option<&'static str> {
-    let start: String = text.chars().filter(|c| !c.is_whitespace()).take(16).collect::<String>().to_lowercase();
-    let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| start.starts_with(prefix));
-    match () {
-        () if starts_with(&["<!doctypehtml", "<html", "<table"]) => Some(t!("files-format-html")),
-        () if starts_with(&["<?xml"]) => Some(t!("files-format-xml")),
-        () if starts_with(&["{\\rtf"]) => Some(t!("files-format-rtf")),
-        () if starts_with(&["[[", "[{", "{\""]) => Some(t!("gradebook-format-json")),
-        () => None,
-    }
+/// Any text splits into rows, so a learning platform's HTML or JSON export would be graded with markup for names.
+fn is_markup(text: &str) -> bool {
+    let start = text.chars().filter(|c| !c.is_whitespace()).take(6).collect::<String>().to_lowercase();
+    ["<!", "<?", "<html", "<table", "{", "[[", "[{"].iter().any(|prefix| start.starts_with(prefix))
 }
 
 impl Table {

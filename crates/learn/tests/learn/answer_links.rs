@@ -76,7 +76,7 @@ fn old_link_to_an_exercise_matches_the_teachers_file() {
     let page = LearnPage::SharedExercise(exercise.to_url_payload(), None);
     let link = exercise.answer_link(&page, &exercise.baseline_run(1));
     let table = read_tables(format!("name,answer\nAda,https://example.org/{link}\n").as_bytes()).expect("a table");
-    let sheet = SheetReader::new(table.tables.into_iter().next().expect("a table")).finish();
+    let sheet = SheetReader::new(table.into_iter().next().expect("a table")).finish();
     let mut library = Library::default();
     let teachers = library.add_text(file).expect("a valid exercise");
     library.add_linked_exercises(&sheet);

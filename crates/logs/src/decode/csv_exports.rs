@@ -1,6 +1,5 @@
 //! Unwraps CSV exports (Kibana, Grafana, Datadog, CloudWatch, Splunk) into plain log lines.
 
-use super::decode_line;
 use super::export_records::{
     MESSAGE_FIELDS, RecordWriter, TIME_FIELDS, WRITER_FIELDS, normalize_timestamp, write_line,
 };
@@ -94,8 +93,9 @@ impl Table<'_, '_> {
         let writer = self.writer_column()?;
         for row in self.rows()? {
             let (line, row) = row?;
-            let cell =
-                |column: Option<usize>| decode_line(column.and_then(|column| row.get(column)).unwrap_or_default());
+            let cell = |column: Option<usize>| {
+                String::from_utf8_lossy(column.and_then(|column| row.get(column)).unwrap_or_default())
+            };
             let text = cell(message);
             let lines = unwrap_json_line(&text).unwrap_or_else(|| {
                 let mut lines = String::new();

@@ -4,14 +4,14 @@ use super::archives::{Packing, detect_packing};
 use super::blob::{Blob, ReadSeek};
 use super::exports::{Export, unwrap_export};
 use super::joined_records::separate_records;
-use super::spool::{CHUNK_BYTES, Scratch, Spool};
+use super::spool::{Scratch, Spool};
 use super::text_file::TextFile;
 use crate::file_names::is_metadata;
 use crate::input_problems::{InputError, InputWarning, UnusedFile, UnusedReason};
 use crate::limits::{MAX_FILES, MAX_LINES, MAX_NESTING, MAX_UNPACKED_BYTES_IN_MEMORY};
-use conclave_formats::syntax::encoding_and_file_type::{Utf16, detect_binary_format};
-use conclave_text::t;
-use std::io::{self, BufReader, Cursor, Read};
+use encoding_rs::{Encoding, UTF_8};
+use encoding_rs_io::DecodeReaderBytes;
+use std::io::{self, Cursor, Read};
 
 /// How much of a file is inspected to determine its type.
 const HEAD_BYTES: u64 = 4096;
@@ -98,31 +98,24 @@ impl<'a> LogInput<'a> {
             Some(Packing::Gzip) => self.add_gzip(name, &blob, depth + 1),
             Some(Packing::Tar) => self.add_tar(name, &blob, depth + 1),
             Some(Packing::Zip) => self.add_zip(name, &blob, depth + 1),
-            None => match (Utf16::detect(&head), binary_format(&head)) {
-                (Some(encoding), _) => {
-                    let converted = self.convert_utf16(name, &blob, encoding)?;
-                    self.add_text(name, converted)
+            // UTF-8 is read in place.
+            None if Encoding::for_bom(&head).is_some_and(|(encoding, _)| encoding != UTF_8) => {
+                let reader = blob.reader().map_err(|error| InputError::read(name, &error))?;
+                match self.spool.copy(name, &mut DecodeReaderBytes::new(reader))? {
+                    (converted, None) => self.add_text(name, converted),
+                    (_, Some(error)) => Err(InputError::read(name, &error)),
                 }
-                (None, Some(format)) => self.add_unused(name, UnusedReason::Binary { format }),
-                (None, None) => self.add_text(name, blob),
-            },
+            }
+            None => self.add_text(name, blob),
         }
-    }
-
-    fn convert_utf16(&mut self, name: &str, blob: &Blob<'a>, encoding: Utf16) -> Result<Blob<'a>, InputError> {
-        let reader = blob.reader().map_err(|error| InputError::read(name, &error))?;
-        let mut failure = None;
-        let bytes = BufReader::with_capacity(CHUNK_BYTES, reader).bytes();
-        let bytes = bytes.map_while(|byte| byte.map_err(|error| failure = Some(error)).ok());
-        let mut writer = self.spool.writer(name);
-        for ch in encoding.decode(bytes) {
-            writer.write(ch.unwrap_or(char::REPLACEMENT_CHARACTER).encode_utf8(&mut [0; 4]).as_bytes())?;
-        }
-        failure.map_or_else(|| writer.finish(), |error| Err(InputError::read(name, &error)))
     }
 
     fn add_text(&mut self, name: &str, blob: Blob<'a>) -> Result<(), InputError> {
         let original = TextFile::new(name, blob)?;
+        // This keeps a database or an executable in a support bundle from counting toward the limits.
+        if original.first_lines(1)?.iter().any(|line| line.contains('\0')) {
+            return self.add_unused(name, UnusedReason::NotText);
+        }
         self.check_line_count(&original)?;
         let file = match unwrap_export(&original, &mut self.spool)? {
             Export::None => original,
@@ -155,15 +148,4 @@ impl<'a> LogInput<'a> {
             self.warnings.push(warning);
         }
     }
-}
-
-/// Names the format of a file that isn't text. A few control characters don't count, because real logs contain some.
-fn binary_format(head: &[u8]) -> Option<&'static str> {
-    let content = &head[head.iter().take_while(|&&byte| byte == 0).count()..];
-    let control_bytes = content.iter().filter(|&&byte| byte < 9).count();
-    let has_text_lines = content
-        .split(|&byte| byte == b'\n')
-        .any(|line| line.len() > 40 && line.iter().all(|&byte| byte.is_ascii_graphic() || byte.is_ascii_whitespace()));
-    let is_binary = 50 * control_bytes > content.len() && !has_text_lines;
-    detect_binary_format(head).or(is_binary.then(|| t!("files-format-binary")))
 }

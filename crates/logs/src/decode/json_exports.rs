@@ -1,6 +1,5 @@
 //! Unwraps JSON exports (journalctl, Docker, Fluent Bit, Filebeat, logcli, Google Cloud) into plain log lines.
 
-use super::decode_line;
 use super::export_records::{
     MESSAGE_FIELDS, RecordWriter, TIME_FIELDS, WRITER_FIELDS, normalize_timestamp, write_line,
 };
@@ -57,7 +56,7 @@ pub fn unwrap_json_lines(file: &TextFile, out: &mut RecordWriter) -> Result<(), 
     let (mut reader, mut number) = (file.reader()?, 0);
     while let Some(line) = reader.next_line().map_err(|error| InputError::read(&file.name, &error))? {
         number += 1;
-        let line = decode_line(line);
+        let line = String::from_utf8_lossy(line);
         out.add(number, &unwrap_json_line(&line).unwrap_or_else(|| format!("{line}\n")))?;
     }
     Ok(())
@@ -66,7 +65,7 @@ pub fn unwrap_json_lines(file: &TextFile, out: &mut RecordWriter) -> Result<(), 
 /// Extracts the log lines from a single JSON document, or from a sequence of pretty-printed records.
 pub fn unwrap_json_document(file: &TextFile, out: &mut RecordWriter) -> Result<(), InputError> {
     let bytes = file.blob.head(u64::MAX).map_err(|error| InputError::read(&file.name, &error))?;
-    let text = decode_line(&bytes);
+    let text = String::from_utf8_lossy(&bytes);
     let (Some(start), Some(end)) = (text.find(['{', '[']), text.rfind(['}', ']'])) else { return Ok(()) };
     let json = text.get(start..=end).unwrap_or_default();
     let mut records = Vec::new();
@@ -169,7 +168,7 @@ fn unwrap_record(record: &Object<'_>, depth: u8, out: &mut String) -> bool {
             let byte = |byte: &Value<'_>| byte.as_number_lit()?.value.parse().ok();
             let bytes: Option<Vec<u8>> = bytes.elements.iter().map(byte).collect();
             let Some(bytes) = bytes else { return false };
-            Cow::Owned(decode_line(&bytes).into_owned())
+            Cow::Owned(String::from_utf8_lossy(&bytes).into_owned())
         }
         Value::Object(inner) if unwrap_record(inner, depth - 1, out) => return true,
         Value::Object(_) => Cow::Owned(to_compact_json(message)),

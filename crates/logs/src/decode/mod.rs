@@ -15,7 +15,6 @@ mod spool;
 mod text_file;
 
 pub use blob::ReadSeek;
-pub(crate) use conclave_formats::syntax::encoding_and_file_type::decode_utf8_or_legacy as decode_line;
 pub use input::LogInput;
 pub(crate) use line_reader::LineReader;
 pub use spool::Scratch;

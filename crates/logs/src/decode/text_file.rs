@@ -67,7 +67,7 @@ impl<'a> TextFile<'a> {
     pub fn first_lines(&self, count: usize) -> Result<Vec<String>, InputError> {
         let mut lines = Vec::new();
         self.scan(|_, line| {
-            lines.push(super::decode_line(line).into_owned());
+            lines.push(String::from_utf8_lossy(line).into_owned());
             if lines.len() < count { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         })?;
         Ok(lines)

@@ -4,7 +4,7 @@ use super::event::LogEventKind as Kind;
 use super::groups::is_routine;
 use super::parsed_logs::ParsedLogs;
 use super::related::RelatedEvent;
-use crate::decode::{TextFile, decode_line};
+use crate::decode::TextFile;
 use crate::input_problems::InputError;
 use crate::limits::{CONTEXT_LINES, MAX_LINES_WITH_CONTEXT, MAX_QUOTE_BYTES, MAX_QUOTED_LINES, WARNING_WINDOW};
 use crate::line_ref::LineRef;
@@ -122,7 +122,7 @@ fn first_distinct(lines: impl Iterator<Item = LineRef>, limit: usize) -> BTreeSe
 }
 
 fn quote(bytes: &[u8]) -> Box<str> {
-    let text = decode_line(bytes);
+    let text = String::from_utf8_lossy(bytes);
     let text = normalize_text(&text);
     if text.len() <= MAX_QUOTE_BYTES {
         return text.into();

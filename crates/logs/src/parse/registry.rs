@@ -4,7 +4,7 @@ use super::header_recovery::HeaderRecovery;
 use super::system::System;
 use super::{systems, unsupported};
 use crate::SystemId;
-use crate::decode::{TextFile, decode_line};
+use crate::decode::TextFile;
 use crate::input_problems::InputError;
 use crate::split::{LogLine, normalize_text, strip_prefixes};
 use crate::time::LogTime;
@@ -75,7 +75,7 @@ impl Detection {
             let mut evidence = vec![Evidence::default(); SYSTEMS.len()];
             let mut unsupported = None;
             file.scan(|index, line| {
-                let line = decode_line(line);
+                let line = String::from_utf8_lossy(line);
                 let line = normalize_text(&line);
                 let other = unsupported::recognize(&line);
                 unsupported = unsupported.or(other);

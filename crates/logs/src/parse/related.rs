@@ -6,7 +6,6 @@ use super::parsed_logs::ParsedLogs;
 use super::patterns::parse_duration;
 use super::symptoms::{StallKind, Symptom, SymptomKind};
 use crate::SystemId;
-use crate::decode::decode_line;
 use crate::input_problems::InputError;
 use crate::line_ref::LineRef;
 use crate::parse::Quirk;
@@ -67,7 +66,7 @@ pub(super) fn find_slow_requests(logs: &[FileGroup]) -> Result<Vec<RelatedEvent>
     let mut found = Vec::new();
     for log in logs {
         log.read(None, &mut |place, bytes| {
-            let text = decode_line(bytes);
+            let text = String::from_utf8_lossy(bytes);
             if contains("(total time: ", &text) || contains("took too long", &text) {
                 let text = normalize_text(&text);
                 let line = place.clock.read_line(&text);

@@ -11,7 +11,7 @@ use super::registry::{Detection, STRONG_SCORE, strong_match};
 use super::system::System;
 use super::systems::{conclave, kafka};
 use super::unsupported;
-use crate::decode::{TextFile, decode_line};
+use crate::decode::TextFile;
 use crate::file_names::parse_file_header;
 use crate::input_problems::{InputError, LineProblem};
 use crate::line_ref::{LineRef, LineSet};
@@ -188,10 +188,10 @@ impl SystemReader {
         }
         if scope.foreign.contains(line_ref) {
             pass.above = LineAbove::Unparsed;
-            self.parsed.record_unparsed(|| decode_line(bytes));
+            self.parsed.record_unparsed(|| String::from_utf8_lossy(bytes));
             return None;
         }
-        let text = decode_line(bytes);
+        let text = String::from_utf8_lossy(bytes);
         let text = normalize_text(&text);
         if scope.detection.unsupported[line_ref.file as usize].is_some() && unsupported::recognize(&text).is_some() {
             pass.above = LineAbove::Unparsed;

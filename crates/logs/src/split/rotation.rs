@@ -5,7 +5,7 @@ use super::clipped_lines::{drop_clipped_words, restore_first_line};
 use super::file_clock::{FileClock, KnownDate, TimeBasis, share_clocks};
 use super::normalize_text;
 use super::paste::read_paste;
-use crate::decode::{LineReader, TextFile, decode_line};
+use crate::decode::{LineReader, TextFile};
 use crate::file_names::{file_label, format_file_header, rotation_base};
 use crate::input_problems::InputError;
 use crate::line_ref::LineRef;
@@ -176,7 +176,7 @@ fn find_replacements(file: &TextFile, start: &[String], now: LogTime) -> Result<
 fn first_timestamp(part: &Part) -> Result<LogTime, InputError> {
     let mut first = None;
     part.text.scan(|_, line| {
-        first = part.clock.read_line(&normalize_text(&decode_line(line))).at;
+        first = part.clock.read_line(&normalize_text(&String::from_utf8_lossy(line))).at;
         if first.is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     })?;
     Ok(first.unwrap_or(LogTime::MAX))

@@ -80,7 +80,7 @@ fn every_unused_file_is_named_with_its_reason() {
         ("a.txt", b"\n \n", UnusedReason::Empty),
         ("b.md", b"The leader was gone.\n", UnusedReason::Unrecognized),
         ("c.xz", b"\xfd7zXZ\0\0", UnusedReason::UnsupportedCompression { format: "xz", command: "xz -d" }),
-        ("d.png", b"\x89PNG\r\n\x1a\n\0", UnusedReason::Binary { format: "an image" }),
+        ("d.db", b"\0\0\x04\0\xed\xda\x0c\xed", UnusedReason::NotText),
         ("e.zip", b"PK\x03\x04\0\0", UnusedReason::Damaged),
         ("f.gz", &nested, UnusedReason::NestedTooDeeply),
         (
@@ -134,7 +134,7 @@ fn events_cite_the_line_as_the_user_has_it() {
     let plain = format!("notes\r\n{first}\r\n\r\n{second}");
     for (bytes, expected) in [
         (plain.clone().into_bytes(), [2, 4]),
-        (plain.encode_utf16().flat_map(u16::to_be_bytes).collect(), [2, 4]),
+        (format!("\u{feff}{plain}").encode_utf16().flat_map(u16::to_be_bytes).collect(), [2, 4]),
         (format!("{second}\n{first}\n").into(), [2, 1]),
         (
             format!("Title\r\npod,message\r\na,{}\r\na,\"two\r\nlines\"\r\na,{}\r\n", cell(&first), cell(&second))

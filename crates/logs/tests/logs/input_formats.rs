@@ -28,6 +28,7 @@ fn format_variants(logs: &Logs) -> Vec<(&'static str, Vec<(String, Vec<u8>)>)> {
     vec![
         ("Windows", each_file(|text| format!("\u{feff}{}", text.replace('\n', "\r\n")).into())),
         ("UTF-16", each_file(|text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect())),
+        ("a legacy encoding", each_file(|text| [b"Gr\xfc\xdfe\n", text.as_bytes()].concat())),
         ("colours", each_line(|_, line| format!("\u{1b}[32m{line}\u{1b}[0m\n"))),
         ("quoted, with notes", each_line(|_, line| format!("> {line}\n```\n\nthe leader is gone\n"))),
         ("docker compose", each_line(|name, line| format!("{name}  | {line}\n"))),

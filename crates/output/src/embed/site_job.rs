@@ -10,7 +10,7 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::RunSource;
 use conclave_formats::document::{DocumentError, parse_duration, remove_dismissed};
-use conclave_formats::syntax::encoding_and_file_type::decode_text;
+use conclave_formats::syntax::decode_text;
 use conclave_render::Theme;
 use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_animation, export_snapshot};
 use conclave_text::messages::describe_scenario_error;
@@ -102,7 +102,7 @@ struct Problem {
 /// Fails if the job is malformed. An invalid scenario is part of the outcome.
 pub fn run_site_job(job: &str, scenario: Vec<u8>) -> serde_json::Result<String> {
     let job: Job = serde_json::from_str(job)?;
-    let text = decode_text(scenario).map_err(|error| vec![DocumentError::from(error)]);
+    let text = decode_text(&scenario).map_err(|error| vec![DocumentError::from(error)]);
     let (value, problems) = match text.and_then(|text| job.run(&text)) {
         Ok((value, warnings)) => (Some(value), warnings),
         Err(errors) => (None, errors),

@@ -1,10 +1,10 @@
 //! Lab results as CSV, with one row per seed and case. Rows are ordered by seed, so files for consecutive seed ranges
 //! can be concatenated.
 
-use super::spreadsheet::{cell_matches, format_cell, parse_integer, read_rows};
+use super::spreadsheet::{cell_matches, parse_integer, read_rows, safe_cell};
 use conclave_engine::lab::{CENSORED, Experiment, NOT_STARTED, Samples, Unit};
 use conclave_formats::document::DocumentError;
-use conclave_formats::syntax::encoding_and_file_type::{DecodeError, decode_text_or_legacy};
+use conclave_formats::syntax::decode_text;
 use conclave_text::t;
 use std::fmt::Write;
 
@@ -25,33 +25,31 @@ pub fn csv_header(experiment: &Experiment) -> String {
 /// Appends one CSV row per experiment configuration, with its metrics for `seed` and a final newline.
 pub fn write_csv_rows(experiment: &Experiment, samples: &Samples, seed: u64, out: &mut String) {
     let Some(index) = seed.checked_sub(samples.first_seed) else { return };
+    // The writer quotes a field that contains the comment character, and some spreadsheets split cells at semicolons.
+    let mut writer = csv::WriterBuilder::new().comment(Some(b';')).from_writer(Vec::new());
     for (case_index, case) in experiment.cases.iter().enumerate() {
-        let (series, point) = (&experiment.series[case.series].name, &experiment.points[case.point].name);
-        let _ = write!(out, "{seed},{},{}", format_cell(series), format_cell(point));
+        let series = safe_cell(&experiment.series[case.series].name);
+        let point = safe_cell(&experiment.points[case.point].name);
+        let mut row = vec![seed.to_string(), series, point];
         for metric in 0..experiment.metrics.len() {
-            let _ = match samples.values(case_index, metric).get(index as usize) {
-                Some(&CENSORED) => write!(out, ",{CENSORED_CELL}"),
-                Some(&NOT_STARTED) => write!(out, ",{NOT_STARTED_CELL}"),
-                Some(reading) => write!(out, ",{reading}"),
-                None => write!(out, ","),
-            };
+            row.push(match samples.values(case_index, metric).get(index as usize) {
+                Some(&CENSORED) => CENSORED_CELL.into(),
+                Some(&NOT_STARTED) => NOT_STARTED_CELL.into(),
+                Some(reading) => reading.to_string(),
+                None => String::new(),
+            });
         }
-        out.push('\n');
+        writer.write_record(row).expect("writing to memory succeeds");
     }
+    out.push_str(&String::from_utf8_lossy(&writer.into_inner().expect("writing to memory succeeds")));
 }
 
-/// Decodes a saved CSV file, which may be in UTF-8 or UTF-16. In a legacy encoding, non-ASCII characters become
-/// U+FFFD, because the code page is unknown and the spreadsheet may have substituted some of them.
+/// Decodes a saved CSV file.
 ///
 /// # Errors
-/// Fails if the file isn't text, as with an xlsx workbook.
+/// Fails if the file isn't Unicode text, as with an xlsx workbook.
 pub fn decode_csv(bytes: &[u8]) -> Result<String, DocumentError> {
-    match decode_text_or_legacy(bytes) {
-        Ok(decoded) if decoded.is_legacy_encoding => Ok(decoded.text.replace(|c: char| !c.is_ascii(), "\u{fffd}")),
-        Ok(decoded) => Ok(decoded.text),
-        Err(DecodeError::Binary { format }) => Err(DocumentError::at_line(1, t!("error-results-binary", format))),
-        Err(error) => Err(error.into()),
-    }
+    decode_text(bytes).map_err(|error| DocumentError::at_line(error.line, t!("error-results-not-unicode")))
 }
 
 /// Parses one CSV file or several concatenated ones, as written by this module or saved again by a spreadsheet.

@@ -10,21 +10,18 @@ pub fn escape_formula(cell: &str) -> String {
     cell.split(';').map(escape).collect::<Vec<_>>().join(";")
 }
 
-/// Formats user text as one CSV field: on one line, guarded against evaluation, and quoted if necessary.
-pub(super) fn format_cell(text: &str) -> String {
-    let text = escape_formula(&conclave_text::printable(text));
-    if text.contains(['"', ',', ';']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
+/// Prepares user text for a CSV field: on one line, and guarded against evaluation.
+pub(super) fn safe_cell(text: &str) -> String {
+    escape_formula(&conclave_text::printable(text))
 }
 
-/// Whether `cell` is what `format_cell` wrote for `text`, allowing for the changes that a spreadsheet makes on saving.
+/// Whether `cell` is what `safe_cell` wrote for `text`, allowing for the changes that a spreadsheet makes on saving.
 pub(super) fn cell_matches(cell: &str, text: &str) -> bool {
     if cell == text {
         return true;
     }
-    // A file in a legacy encoding has lost its non-ASCII characters.
-    let is_lossy = cell.contains(char::REPLACEMENT_CHARACTER);
     let normalize = |text: &str| -> String {
-        let is_kept = |c: &char| *c != '\'' && !c.is_whitespace() && (c.is_ascii() || !is_lossy);
+        let is_kept = |c: &char| *c != '\'' && !c.is_whitespace();
         let text: String = conclave_text::printable(text).to_lowercase().chars().filter(is_kept).collect();
         normalize_number(&text).unwrap_or(text)
     };

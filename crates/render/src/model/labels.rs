@@ -34,18 +34,8 @@ pub fn format_term(term: Option<Term>) -> String {
 
 /// Escapes text for XML or HTML, and replaces the control characters that XML forbids.
 pub fn escape_xml(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\n' | '\t' => out.push(c),
-            _ => out.push(conclave_text::printable_char(c)),
-        }
-    }
-    out
+    let allowed = |c| if matches!(c, '\n' | '\t') { c } else { conclave_text::printable_char(c) };
+    html_escape::encode_double_quoted_attribute(text).chars().map(allowed).collect()
 }
 
 /// An SVG `<text>` element with escaped content.

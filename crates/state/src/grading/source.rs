@@ -8,7 +8,6 @@ use std::collections::VecDeque;
 pub struct Source {
     pub name: String,
     pub sheets: Vec<Sheet>,
-    pub is_legacy_encoding: bool,
     /// Whether these are the built-in sample answers, to which the teacher's exercise doesn't apply.
     pub is_sample: bool,
 }
@@ -39,16 +38,11 @@ pub(super) struct SourceReader {
 
 impl SourceReader {
     pub fn new(name: &str, is_sample: bool, bytes: &[u8]) -> Result<SourceReader, OpenError> {
-        let file = read_tables(bytes)?;
+        let tables = read_tables(bytes)?;
         Ok(SourceReader {
-            source: Source {
-                name: name.to_owned(),
-                sheets: Vec::new(),
-                is_legacy_encoding: file.is_legacy_encoding,
-                is_sample,
-            },
-            progress: Progress { done: 0, total: file.tables.iter().map(Table::row_count).sum() },
-            unread: file.tables.into_iter().map(SheetReader::new).collect(),
+            source: Source { name: name.to_owned(), sheets: Vec::new(), is_sample },
+            progress: Progress { done: 0, total: tables.iter().map(Table::row_count).sum() },
+            unread: tables.into_iter().map(SheetReader::new).collect(),
         })
     }
 

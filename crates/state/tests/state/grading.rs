@@ -15,14 +15,9 @@ fn empty() -> GradingSetup {
 /// Each sheet has a time, a name, and answers to exercises 0 and 1 in columns 2 and 3.
 fn source(sheet_count: usize) -> Source {
     let csv = sample_csv(&empty().library(), "https://conclave.example/");
-    let mut reader = SheetReader::new(read_tables(csv.as_bytes()).unwrap().tables.remove(0));
+    let mut reader = SheetReader::new(read_tables(csv.as_bytes()).unwrap().remove(0));
     while reader.read_row() {}
-    Source {
-        name: "answers".into(),
-        sheets: vec![reader.finish(); sheet_count],
-        is_legacy_encoding: false,
-        is_sample: false,
-    }
+    Source { name: "answers".into(), sheets: vec![reader.finish(); sheet_count], is_sample: false }
 }
 
 fn opened() -> GradingSetup {

@@ -12,7 +12,7 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
 use conclave_formats::document::{DocumentError, validate_scenario};
 use conclave_formats::link::ShareLink;
-use conclave_formats::syntax::encoding_and_file_type::{self, detect_text_format};
+use conclave_formats::syntax::decode_text;
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_formats::url::{AppRoute, Page, RunSpec, Url};
 use conclave_learn::validate::{Document, validate};
@@ -71,7 +71,7 @@ fn import_bytes(importer: Importer, name: String, bytes: Vec<u8>) {
         return log_detection::import_logs(session, alerts, log_detection::bytes_to_files(&name, &bytes), None);
     }
     session.spawn(async move {
-        let text = encoding_and_file_type::decode_text(bytes);
+        let text = decode_text(&bytes).map_err(DocumentError::from);
         let loaded = protocols::load_all_protocols().await;
         let code = text.as_ref().ok().and_then(|text| match is_script {
             true => Some(Arrival::Script(text.clone())),
@@ -103,7 +103,6 @@ fn import_bytes(importer: Importer, name: String, bytes: Vec<u8>) {
         if let Ok(text) = text
             && validate_scenario(&text).is_err()
             && !Url::looks_like_url(&text)
-            && detect_text_format(&text).is_none()
             && text.contains([':', '{'])
         {
             importer.failed_import.set_value(Some(text));

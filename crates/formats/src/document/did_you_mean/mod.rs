@@ -4,6 +4,7 @@ pub(crate) mod misplaced_names;
 pub(crate) mod synonyms;
 
 use conclave_text::t;
+use strsim::levenshtein;
 
 /// The error message for an unknown `name`, with a "did you mean" suggestion if it looks like a typo of one in `known`.
 /// `kind` says what was being named, such as an action.
@@ -15,8 +16,8 @@ pub fn unknown_name_message<'a>(kind: &str, name: &str, known: impl Iterator<Ite
 pub fn closest_name<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let name: String = name.chars().take(40).collect::<String>().to_ascii_lowercase();
     let first = |name: &str| name.chars().next().map(|c| c.to_ascii_lowercase());
-    let closest = known.filter(|known| first(known) == first(&name)).min_by_key(|known| edit_distance(&name, known));
-    closest.filter(|closest| edit_distance(&name, closest) <= 1 + name.len() / 5)
+    let closest = known.filter(|known| first(known) == first(&name)).min_by_key(|known| levenshtein(&name, known));
+    closest.filter(|closest| levenshtein(&name, closest) <= 1 + name.len() / 5)
 }
 
 /// The error message for an unknown `name`. `kind` says what was being named, such as an action. The message offers
@@ -35,20 +36,4 @@ pub fn format_unknown_name<'a>(
             t!("error-unknown-name", kind, name, known = all.join(", "))
         }
     }
-}
-
-/// The Levenshtein distance between two strings.
-fn edit_distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, c) in a.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, &other) in b.iter().enumerate() {
-            let substitution = diagonal + usize::from(c != other);
-            diagonal = row[j + 1];
-            row[j + 1] = substitution.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[b.len()]
 }

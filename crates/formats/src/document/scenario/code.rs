@@ -95,10 +95,9 @@ pub fn inline_code_file(json: &Json, read: CodeFileReader<'_>) -> Result<Json, V
     Ok(Json { line: json.line, value: Value::Map(members) })
 }
 
-/// Evaluates a file's code, and returns it without a byte order mark and with Unix line endings, so that its link is
-/// the same on every platform.
+/// Evaluates a file's code, and returns it with Unix line endings, so that its link is the same on every platform.
 fn load_code_file(CodeFile { path, text }: CodeFile) -> Result<String, DocumentError> {
-    let code = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let code = text.replace("\r\n", "\n").replace('\r', "\n");
     let in_file = |line, message: &str| DocumentError {
         code: Some(CodeProblem::InFile(path)),
         ..DocumentError::at_line(line, printable(message))

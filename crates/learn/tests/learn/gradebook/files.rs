@@ -81,20 +81,15 @@ fn pasted_cells_and_plain_lists_are_read() {
 }
 
 #[test]
-fn text_is_decoded_from_common_encodings() {
+fn unicode_is_read_and_other_encodings_are_refused() {
     let text = with_links("Name\tLink\r\nZoë O’Neil\t@right\r\n");
     let utf16 = |to_bytes: fn(u16) -> [u8; 2]| format!("\u{feff}{text}").encode_utf16().flat_map(to_bytes).collect();
-    let windows_1252 = text.chars().map(|c| if c == '’' { 0x92 } else { c as u8 }).collect();
-    let files: [(Vec<u8>, bool); 4] = [
-        (format!("\u{feff}{text}").into_bytes(), false),
-        (utf16(u16::to_le_bytes), false),
-        (utf16(u16::to_be_bytes), false),
-        (windows_1252, true),
-    ];
-    for (bytes, is_legacy) in files {
+    for bytes in [format!("\u{feff}{text}").into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
         assert_eq!(verdicts(&grade(&read_sheets(&bytes)[0])), "Zoë O’Neil: yes");
-        assert_eq!(read_tables(&bytes).expect("a table").is_legacy_encoding, is_legacy);
     }
+    let windows_1250 = [b"\xa3ukasz Dvo\xf8\xe1k,", with_links("@right").as_bytes()].concat();
+    let advice = read_tables(&windows_1250).expect_err("a legacy encoding").to_string();
+    assert!(advice.contains("UTF-8") && advice.contains("xlsx"), "{advice}");
 }
 
 /// The workbook has instructions, answers under a title, answers to another exercise and a hidden sheet. Ann's answer is
@@ -122,11 +117,9 @@ mod long {
         assert_eq!(error("a,".repeat(1_000).as_bytes()), Some(TableError::TooManyColumns));
         assert_eq!(error(format!("a{}\n", ",".repeat(200)).repeat(5_000).as_bytes()), Some(TableError::TooManyCells));
         assert_eq!(error(&vec![b'a'; MAX_FILE_BYTES + 1]), Some(TableError::TooLarge));
-        assert_eq!(error(b"\xd0\xcf\x11\xe0\xa1\xb1"), Some(TableError::OldOrEncryptedWorkbook));
-        for (bytes, kind) in
-            [(&b"%PDF-1.7"[..], "PDF"), (b"<!DOCTYPE html><table>", "HTML"), (b"[[{\"name\":1}]]", "JSON")]
-        {
-            assert!(error(bytes).is_some_and(|error| error.to_string().contains(kind)), "{kind}");
+        assert_eq!(error(b"\xd0\xcf\x11\xe0\xa1\xb1"), Some(TableError::NotUnicode));
+        for bytes in [&b"<!DOCTYPE html><table>"[..], b"[[{\"name\":1}]]"] {
+            assert_eq!(error(bytes), Some(TableError::NotATable));
         }
         let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
         let options = zip::write::SimpleFileOptions::default().compression_level(Some(1));

@@ -39,7 +39,7 @@ fn with_links(table: &str) -> String {
 }
 
 fn read_sheets(bytes: &[u8]) -> Vec<Sheet> {
-    let tables = read_tables(bytes).expect("a readable file").tables;
+    let tables = read_tables(bytes).expect("a readable file");
     tables.into_iter().map(|table| SheetReader::new(table).finish()).collect()
 }
 

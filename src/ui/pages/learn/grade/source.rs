@@ -46,7 +46,6 @@ pub fn SourcePicker(state: GradeState) -> impl IntoView {
 pub fn SourceBar(state: GradeState) -> impl IntoView {
     let name = move || state.setup().source().map(|source| source.name.clone());
     let count = move || state.setup().sheet().map(|sheet| t!("gradebook-row-count", count = sheet.student_count()));
-    let is_legacy = move || state.setup().source().is_some_and(|source| source.is_legacy_encoding);
     // The control that opened the file is gone, so keyboard users continue from here.
     let summary = NodeRef::<html::P>::new();
     Effect::new(move |_| summary.get().map(|summary| summary.focus()));
@@ -59,6 +58,5 @@ pub fn SourceBar(state: GradeState) -> impl IntoView {
             <p node_ref=summary tabindex="-1"><b>{name}</b><span>{count}</span><span>{t!("gradebook-privacy")}</span></p>
             <button type="button" class="btn" data-act="Close" on:click=close>{t!("gradebook-start-over")}</button>
         </div>
-        <p class="grade-ask" hidden=move || !is_legacy()>{t!("gradebook-legacy-encoding")}</p>
     }
 }

@@ -5,7 +5,7 @@ use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::app_base_url;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::{LatestTask, Scope, spawn};
-use conclave_formats::syntax::encoding_and_file_type::decode_text;
+use conclave_formats::syntax::decode_text;
 use conclave_learn::gradebook::{ExerciseError, GradedAnswer, Library, MAX_FILE_BYTES, TableError, sample_csv};
 use conclave_state::grading::{Grading, GradingSetup, OpenError, Progress};
 use conclave_text::t;
@@ -149,9 +149,10 @@ impl GradeState {
     pub fn open_exercise_file(self, file: File, on_done: impl FnOnce(Result<usize, ErrorMessage>) + 'static) {
         let caller = Scope::current();
         self.scope.spawn(async move {
-            let added = match read_file(&file).await.ok().and_then(|bytes| decode_text(bytes).ok()) {
-                Some(text) => self.use_exercise(|library| library.add_text(&text)).map_err(|error| error.to_string()),
-                None => Err(t!("gradebook-unreadable-file").into()),
+            let added = match read_file(&file).await.map(|bytes| decode_text(&bytes)) {
+                Ok(Ok(text)) => self.use_exercise(|library| library.add_text(&text)).map_err(|error| error.to_string()),
+                Ok(Err(error)) => Err(error.to_string()),
+                Err(_) => Err(t!("gradebook-unreadable-file").into()),
             };
             let added = added.map_err(|reason| ErrorMessage(t!("gradebook-file-error", name = file.name(), reason)));
             caller.run(|| on_done(added));

@@ -4,9 +4,8 @@ use super::editor::SceneList;
 use crate::ui::browser::file_input::has_files;
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::scope::spawn;
-use conclave_formats::document::DocumentError;
-use conclave_formats::syntax::encoding_and_file_type::{DecodeError, decode_text};
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
+use conclave_formats::syntax::{NotUnicode, decode_text};
 use conclave_learn::scene_import::import_scenes;
 use conclave_text::t;
 use js_sys::Reflect;
@@ -92,8 +91,8 @@ enum FileError {
     TooLarge(String),
     #[error("{}", t!("files-unreadable", name = .0))]
     Unreadable(String),
-    #[error("{}: {}", .0, DocumentError::from(*.1).message)]
-    NotText(String, DecodeError),
+    #[error("{0}: {1}")]
+    NotText(String, NotUnicode),
 }
 
 async fn read_file_text(file: &File) -> Result<String, FileError> {
@@ -101,5 +100,5 @@ async fn read_file_text(file: &File) -> Result<String, FileError> {
         return Err(FileError::TooLarge(file.name()));
     }
     let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| FileError::Unreadable(file.name()))?;
-    decode_text(js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| FileError::NotText(file.name(), error))
+    decode_text(&js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| FileError::NotText(file.name(), error))
 }
