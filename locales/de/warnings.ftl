@@ -62,7 +62,6 @@ error-cause-nothing-to-heal = es gibt keine unterbrochene Verbindung, die sich s
 error-cause-already-cut = diese Verbindungen sind schon unterbrochen
 error-cause-needs-action = "{ $condition }" tritt ohne diese oder eine spätere Aktion nicht ein, daher hilft keine Verzögerung; setze die Bildunterschrift unter die auslösende Aktion
 error-cause-cut-from-service = { $cause }. { $service } ist für { $nodes } nicht erreichbar: Bei einer Partition gehört der Dienst zur ersten Gruppe, sofern er in keiner anderen steht
-error-figure-empty = "figure" hat keinen Wert und wird ignoriert; schreibe figure: { "{}" } für eine Abbildung mit den Standardebenen
 error-names-are-not-ids = die Zahlen in den Namen sind keine IDs, daher hat der letzte Knoten der Liste den höchsten Rang; ergänze ids: [{ $ids }], um sie als IDs zu verwenden
 error-app-has-no-messages = "{ $action }" wirkt nicht auf Anfragen und Antworten der App. Um eine Antwort zu verlieren, trenne die Verbindung zur App mit "one_way: true"
 error-client-has-no-links = das wirkt nicht auf den Client der Ebene "values", der jeden laufenden Knoten erreicht; wähle mit "to" den Knoten für jeden Request

@@ -64,7 +64,6 @@ error-cause-nothing-to-heal = there is no broken link for it to heal
 error-cause-already-cut = those links are already cut
 error-cause-needs-action = "{ $condition }" doesn't happen without this action or a later one, so a delay won't help; move the caption below the action that causes it
 error-cause-cut-from-service = { $cause }. Note that { $nodes } can't reach { $service }: a partition puts it in the first group, unless you list it in another
-error-figure-empty = "figure" has no value, so it is ignored; write figure: { "{}" } for a figure with the default layers
 error-names-are-not-ids = the numbers in the names are not IDs, so the last node in the list ranks highest; to use them as IDs, add ids: [{ $ids }]
 error-app-has-no-messages = "{ $action }" has no effect on the app's requests and responses. To lose a response, cut the link to the app with "one_way: true"
 error-client-has-no-links = this has no effect on the client of the "values" layer, which reaches every running node; use "to" to choose the node that gets each request

@@ -124,8 +124,6 @@ fn warnings_for_run(recording: &Recording, json: &Json) -> Vec<DocumentError> {
     let no_leader = |duration| t!("error-no-leader-elected", time = duration_to_string(duration));
     let warning = known.or_else(|| leaderless_duration(recording).map(no_leader));
     let warnings = warning.map(settings_warning).into_iter().chain(late_timeout(recording, json));
-    let empty_figure = json.member("figure").filter(|figure| figure.json.value == Value::Null);
-    let empty_figure = empty_figure.map(|figure| DocumentError::at_line(figure.line, t!("error-figure-empty")));
     warnings
         .chain(misleading_names(json, scenario))
         .chain(impossible_logs(json, scenario))
@@ -134,7 +132,6 @@ fn warnings_for_run(recording: &Recording, json: &Json) -> Vec<DocumentError> {
         .chain(script_warnings(recording, json))
         .chain(unused_values_layer(json, scenario))
         .chain(unused_app_name(json, scenario))
-        .chain(empty_figure)
         .collect()
 }
 

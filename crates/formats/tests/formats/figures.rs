@@ -156,11 +156,18 @@ fn mistakes_are_named() {
 }
 
 #[test]
-fn an_unseen_caption_and_an_empty_figure_get_warnings() {
+fn an_empty_figure_is_a_figure_with_the_defaults() {
+    let [empty, braces] = ["", " {}"].map(|value| validate_scenario(&format!("algorithm: raft\nfigure:{value}")));
+    assert_eq!(empty, braces);
+    assert!(empty.expect("a valid scenario").0.scenario.figure.is_some());
+}
+
+#[test]
+fn an_unseen_caption_gets_a_warning() {
     let text = "algorithm: raft\nnodes: 1\nscript:\n  - { at: 1s, caption: a }\n  - { at: 1s, caption: a }\n  \
-                - { when: two leaders, caption: b }\nfigure:";
+                - { when: two leaders, caption: b }";
     let (recording, warnings) = validate_scenario(text).expect("a valid scenario");
-    assert_eq!(warnings.iter().map(|warning| warning.line).collect::<Vec<_>>(), [4, 6, 7], "{warnings:?}");
+    assert_eq!(warnings.iter().map(|warning| warning.line).collect::<Vec<_>>(), [4, 6], "{warnings:?}");
     assert!(recording.scenario.figure.is_none() && validate_scenario(FENCED).expect("valid").1.is_empty());
 }
 

@@ -101,6 +101,7 @@ fn apply_option(base: &Json, option: &Located<'_>, errors: &mut ErrorList) -> Js
         let has_only_layers = matches!(&member.json.value, Value::Map(all) if all.iter().all(|it| it.name == "show"));
         let problem = match member.name.as_str() {
             field if SHARED_FIELDS.contains(&field) => t!("error-option-shared-field"),
+            "figure" if member.json.value == Value::Null => continue,
             "figure" if !has_only_layers => t!("error-option-figure"),
             "caption" | "captions" => t!("error-caption-misplaced"),
             _ => {

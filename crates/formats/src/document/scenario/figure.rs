@@ -49,8 +49,11 @@ pub fn report_unquoted_comma(entry: &Located<'_>, errors: &mut ErrorList) -> boo
     true
 }
 
-/// Parses the `figure` section, apart from its choices.
+/// Parses the `figure` section, apart from its choices. A bare `figure:` means `figure: {}`.
 pub fn parse_figure(input: &Located<'_>, context: ActionContext, errors: &mut ErrorList) -> Option<Figure> {
+    if input.json.value == Value::Null {
+        return Some(Figure::default());
+    }
     if !matches!(input.json.value, Value::Map(_)) {
         return errors.report(input, t!("error-expected-figure"));
     }

@@ -239,7 +239,7 @@ fn parse_single_run(document: &Located<'_>, errors: &mut ErrorList) -> Option<Re
             errors.report::<()>(&script, t!("error-script-too-long", limit = MAX_SCRIPT_ENTRIES));
         }
     }
-    if let Some(figure) = document.with_child("figure", &raw.figure) {
+    if let Some(figure) = document.child("figure") {
         scenario.figure = figure::parse_figure(&figure, context, errors);
     }
     if let Some(allowed) = document.with_child(FAULTS_KEY, &raw.faults) {
