@@ -38,6 +38,7 @@ gradebook-sample-header = Zeitstempel,Name,Aufgabe 1,Aufgabe 2
 gradebook-cli-sheet = verwendet wird das Blatt "{ $sheet }"
 gradebook-cli-header = Überschriften in Zeile { $row }
 gradebook-cli-no-header = keine Kopfzeile
+gradebook-cli-title = Titel in Zeile { $row } ("{ $text }"); falls das eine Person ist, verwende --header-row 0
 gradebook-cli-names =
     Namen aus { $count ->
         [one] Spalte
@@ -100,6 +101,7 @@ gradebook-choose = Auswählen…
 gradebook-none = Keine
 gradebook-sheet = Blatt
 gradebook-header-row = Kopfzeile
+gradebook-title-row = Titel in Zeile { $row }: { $text }
 gradebook-row-option = Zeile { $number }: { $preview }
 gradebook-names = Namensspalte
 gradebook-names-second = Zweite Namensspalte

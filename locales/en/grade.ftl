@@ -38,6 +38,7 @@ gradebook-sample-header = Timestamp,Name,Exercise 1,Exercise 2
 gradebook-cli-sheet = using the sheet "{ $sheet }"
 gradebook-cli-header = header in row { $row }
 gradebook-cli-no-header = no header row
+gradebook-cli-title = title in row { $row } ("{ $text }"); if that is a student, use --header-row 0
 gradebook-cli-names =
     names from { $count ->
         [one] column
@@ -100,6 +101,7 @@ gradebook-choose = Choose…
 gradebook-none = None
 gradebook-sheet = Sheet
 gradebook-header-row = Header row
+gradebook-title-row = Title in row { $row }: { $text }
 gradebook-row-option = Row { $number }: { $preview }
 gradebook-names = Name column
 gradebook-names-second = Second name column

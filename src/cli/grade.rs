@@ -212,6 +212,7 @@ fn describe_choices(sheet: &Sheet, names: &[usize], answers: usize) -> Vec<Strin
     if !sheet.name.is_empty() {
         lines.push(t!("gradebook-cli-sheet", sheet = sheet.name));
     }
+    lines.extend(sheet.title_rows().into_iter().map(|(row, text)| t!("gradebook-cli-title", row, text)));
     lines.push(match sheet.header_row() {
         Some(row) => t!("gradebook-cli-header", row),
         None => t!("gradebook-cli-no-header").into(),

@@ -29,6 +29,7 @@ mod submission_order;
 mod submissions;
 mod table;
 mod timestamp;
+mod title_rows;
 mod xlsx;
 
 pub use answer::{ExerciseLink, find_exercise_link};

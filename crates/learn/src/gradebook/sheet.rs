@@ -4,6 +4,7 @@ use super::answer::Content;
 use super::header_labels::{Label, label};
 use super::header_row::{MAX_HEADER_ROWS, detect_header};
 use super::table::{Cell, Table, excerpt, most_common, single_line};
+use super::title_rows::count_title_rows;
 use conclave_text::t;
 
 #[derive(Clone, Debug)]
@@ -13,6 +14,8 @@ pub struct Sheet {
     rows: Vec<SheetRow>,
     /// The index of the header in `rows`.
     header: Option<usize>,
+    /// How many leading rows are skipped as a title, in a table without a header.
+    title_rows: usize,
     /// The indexes in `rows` of the students' rows.
     students: Vec<usize>,
 }
@@ -51,7 +54,8 @@ impl SheetReader {
     pub fn finish(mut self) -> Sheet {
         while self.read_row() {}
         let header = detect_header(&self.rows);
-        let mut sheet = Sheet { name: self.name, rows: self.rows, header: None, students: Vec::new() };
+        let title_rows = if header.is_none() { count_title_rows(&self.rows) } else { 0 };
+        let mut sheet = Sheet { name: self.name, rows: self.rows, header: None, title_rows, students: Vec::new() };
         sheet.set_header(header);
         sheet.rejoin_split_names();
         sheet
@@ -64,11 +68,13 @@ impl Sheet {
         self.header.map(|index| self.rows[index].number)
     }
 
-    /// Makes the row with this number the header. Returns false if that row is blank or doesn't exist.
+    /// Makes the row with this number the header, or with `None`, makes every row a student's. Returns false if that
+    /// row is blank or doesn't exist.
     pub fn set_header_row(&mut self, number: Option<usize>) -> bool {
         let index = number.and_then(|number| self.rows.iter().position(|row| row.number == number));
         let exists = index.is_some() || number.is_none();
         if exists {
+            self.title_rows = 0;
             self.set_header(index);
         }
         exists
@@ -77,15 +83,19 @@ impl Sheet {
     fn set_header(&mut self, header: Option<usize>) {
         // Exports that were concatenated repeat the header.
         let is_header = |index: &usize| header.is_some_and(|header| self.rows[header].cells == self.rows[*index].cells);
-        let first = header.map_or(0, |header| header + 1);
+        let first = header.map_or(self.title_rows, |header| header + 1);
         self.students = (first..self.rows.len()).filter(|index| !is_header(index)).collect();
         self.header = header;
     }
 
     /// The number and the first words of each row that could be the header.
     pub fn leading_rows(&self) -> Vec<(usize, String)> {
-        let preview = |row: &SheetRow| excerpt(&row.texts().map(|(_, text)| text).collect::<Vec<_>>().join(", "));
-        self.rows.iter().take(MAX_HEADER_ROWS).map(|row| (row.number, preview(row))).collect()
+        self.rows.iter().take(MAX_HEADER_ROWS).map(|row| (row.number, row.preview())).collect()
+    }
+
+    /// The number and the first words of each row that is skipped as a title.
+    pub fn title_rows(&self) -> Vec<(usize, String)> {
+        self.rows[..self.title_rows].iter().map(|row| (row.number, row.preview())).collect()
     }
 
     pub fn student_count(&self) -> usize {
@@ -103,7 +113,7 @@ impl Sheet {
 
     /// The columns that have a header or a value.
     pub fn columns(&self) -> Vec<usize> {
-        let rows = &self.rows[self.header.unwrap_or(0)..];
+        let rows = &self.rows[self.header.unwrap_or(self.title_rows)..];
         let width = rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
         let is_used = |&column: &usize| rows.iter().any(|row| !matches!(row.content(column), Content::Empty));
         (0..width).filter(is_used).collect()
@@ -182,7 +192,11 @@ impl SheetRow {
         self.cells.iter().map(|cell| cell.text.as_str()).enumerate().filter(|(_, text)| !text.is_empty())
     }
 
-    fn first_answer(&self) -> Option<usize> {
+    fn preview(&self) -> String {
+        excerpt(&self.texts().map(|(_, text)| text).collect::<Vec<_>>().join(", "))
+    }
+
+    pub fn first_answer(&self) -> Option<usize> {
         self.contents.iter().position(Content::is_answer)
     }
 }

@@ -81,6 +81,37 @@ fn pasted_cells_and_plain_lists_are_read() {
 }
 
 #[test]
+fn a_title_without_a_header_is_not_a_student() {
+    for title in [
+        "Homework 3 - Distributed Systems,",
+        "Distributed Systems",
+        "CS 425,\n,\nPrinted: Monday,",
+        "Course:,Networks",
+        "What the students in my seminar sent,",
+    ] {
+        let sheet = sheet(&format!("{title}\nAnn Lee,@right\nBen Ray,@wrong"));
+        assert_eq!(verdicts(&grade(&sheet)), BOTH, "{title}");
+        assert_eq!(sheet.title_rows()[0].0, 1, "{title}");
+    }
+    let mut sheet = sheet("Week 3,\nAnn Lee,@right");
+    assert!(sheet.set_header_row(None) && sheet.student_count() == 2 && sheet.title_rows().is_empty());
+}
+
+#[test]
+fn a_first_student_without_an_answer_is_not_a_title() {
+    for table in [
+        "Cy,\nAnn Lee,@right\nBen Ray,@wrong",
+        "Juan Carlos de la Cruz\nAnn,@right\nBen,@wrong",
+        "Cy Young,sorry: no time\nAnn Lee,@right\nBen Ray,@wrong",
+        "cy@example.org,\nAnn Lee,@right\nBen Ray,@wrong",
+        "cy3,\nann1,@right\nben2,@wrong",
+        "sorry,Cy\n@right,Ann\n@wrong,Ben",
+    ] {
+        assert_eq!(sheet(table).student_count(), 3, "{table}");
+    }
+}
+
+#[test]
 fn unicode_is_read_and_other_encodings_are_refused() {
     let text = with_links("Name\tLink\r\nZoë O’Neil\t@right\r\n");
     let utf16 = |to_bytes: fn(u16) -> [u8; 2]| format!("\u{feff}{text}").encode_utf16().flat_map(to_bytes).collect();
