@@ -55,7 +55,7 @@ fn warn_about_missing_characters(rasterizer: &Rasterizer) {
     let missing = sanitize(&rasterizer.missing_characters());
     if !missing.is_empty() {
         print_stderr(format_args!(
-            "warning: characters that the bundled font lacks, such as {missing}, appear as boxes; export an SVG to keep them"
+            "warning: no installed font has the characters {missing}, so they appear as boxes; install a font that has them, or export an SVG"
         ));
     }
 }

@@ -8,6 +8,8 @@ mod clip;
 mod default_span;
 mod encoder;
 mod error;
+#[cfg(feature = "resvg")]
+mod fonts;
 mod palette;
 #[cfg(feature = "resvg")]
 mod rasterizer;

@@ -1,12 +1,13 @@
-//! Converts exported SVG to pixels with resvg. It uses only the bundled font, never the machine's.
+//! Converts exported SVG to pixels with resvg.
 
+use crate::fonts::Fonts;
 use crate::svg_source::PixelSize;
+use fontdb::Database;
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::{self, Font, FontData, FontKey, FontResolver, Options, Resolvers, Tree};
-use std::collections::BTreeSet;
-use std::sync::{Mutex, PoisonError};
+use resvg::usvg::{self, Options, Resolvers, Tree};
 
-const FONT: &[u8] = include_bytes!("../fonts/atkinson-hyperlegible-next.ttf");
+/// Stands for a character that no font has.
+const BOX: &str = "□";
 /// The size of text that sets none, which is the same as in a browser.
 const DEFAULT_FONT_SIZE_PX: f32 = 16.0;
 /// By default, a PNG has this many pixels per CSS pixel, so that it is sharp on a high-resolution screen.
@@ -21,12 +22,22 @@ pub enum RasterError {
 }
 
 /// Draws SVG documents. Several threads may share one.
-#[derive(Default)]
 pub struct Rasterizer {
-    font: BundledFont,
+    fonts: Fonts,
+}
+
+impl Default for Rasterizer {
+    fn default() -> Rasterizer {
+        Rasterizer::with_fallback_fonts(Database::load_system_fonts)
+    }
 }
 
 impl Rasterizer {
+    /// A rasterizer that calls `load` for more fonts, once it meets a character that the bundled font lacks.
+    pub fn with_fallback_fonts(load: fn(&mut Database)) -> Rasterizer {
+        Rasterizer { fonts: Fonts::new(load) }
+    }
+
     /// Draws `svg` scaled to `size`, and returns four bytes per pixel, row by row.
     ///
     /// # Errors
@@ -47,14 +58,20 @@ impl Rasterizer {
         draw(&tree, size)?.encode_png().map_err(|_| RasterError::InvalidSize(size))
     }
 
-    /// The characters that were drawn as boxes so far, because the font lacks them.
+    /// The characters that were drawn as boxes so far, because no font has them.
     pub fn missing_characters(&self) -> String {
-        self.font.missing.lock().unwrap_or_else(PoisonError::into_inner).iter().collect()
+        self.fonts.missing_characters().replace(BOX, "")
     }
 
     fn parse(&self, svg: &str) -> Result<Tree, usvg::Error> {
         let options = Options { font_size: DEFAULT_FONT_SIZE_PX, ..Options::default() };
-        Tree::from_str(svg, &options, &Resolvers { font: &self.font, ..Resolvers::default() })
+        let tree = Tree::from_str(svg, &options, &Resolvers { font: &self.fonts, ..Resolvers::default() })?;
+        // usvg stops looking for fonts at the first character of a text that no font has, so try again without it.
+        let missing: Vec<char> = self.missing_characters().chars().collect();
+        if svg.contains(missing.as_slice()) {
+            return self.parse(&svg.replace(missing.as_slice(), BOX));
+        }
+        Ok(tree)
     }
 }
 
@@ -64,25 +81,4 @@ fn draw(tree: &Tree, size: PixelSize) -> Result<Pixmap, RasterError> {
     let (x, y) = (f32::from(size.width) / tree.size().width(), f32::from(size.height) / tree.size().height());
     resvg::render(tree, Transform::from_scale(x, y), &mut pixmap.as_mut());
     Ok(pixmap)
-}
-
-/// Supplies the bundled font for all text, and records the characters that it lacks.
-#[derive(Default)]
-struct BundledFont {
-    missing: Mutex<BTreeSet<char>>,
-}
-
-impl FontResolver for BundledFont {
-    fn select_font(&self, _: &Font) -> Option<FontKey> {
-        Some(FontKey(0))
-    }
-
-    fn select_fallback(&self, character: char, _: &Font, _: &[FontKey]) -> Option<FontKey> {
-        self.missing.lock().unwrap_or_else(PoisonError::into_inner).insert(character);
-        None
-    }
-
-    fn load(&self, _: FontKey) -> Option<FontData> {
-        Some(FontData::new(FONT, 0))
-    }
 }

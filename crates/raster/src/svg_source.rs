@@ -1,4 +1,4 @@
-//! Adapts exported SVG for conversion to pixels, where links can't be clicked and there are no fallback fonts.
+//! Adapts exported SVG for conversion to pixels, where links can't be clicked.
 
 use conclave_engine::sim::Simulation;
 use conclave_render::export::{ExportContext, ImageSize, MAX_LINK_CHARS, export_snapshot, frame_size};
@@ -33,7 +33,8 @@ pub(crate) fn raster_context<'a>(context: &ExportContext<'a>) -> ExportContext<'
     ExportContext { link: if is_printable { link.clone() } else { String::new() }, ..context.clone() }
 }
 
-/// Replaces the stage's symbols that the bundled font lacks with their usual substitutes.
+/// Replaces the stage's symbols that the bundled font lacks with their usual substitutes, so that an ordinary image is
+/// the same on every machine.
 pub(crate) fn replace_missing_glyphs(svg: &str) -> String {
     svg.replace('✕', "×").replace('µ', "u").replace('\u{202f}', "\u{a0}")
 }

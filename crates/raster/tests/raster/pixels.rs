@@ -78,12 +78,29 @@ fn ink(rasterizer: &Rasterizer, weight: u16, text: &str) -> usize {
 }
 
 #[test]
-fn the_bundled_font_has_a_bold_weight_and_reports_missing_characters() {
-    let rasterizer = Rasterizer::default();
+fn the_bundled_font_has_a_bold_weight_and_needs_no_others() {
+    let rasterizer = Rasterizer::with_fallback_fonts(|_| panic!("ordinary text must not load fonts"));
     let (regular, bold) = (ink(&rasterizer, 400, "Größe 12"), ink(&rasterizer, 700, "Größe 12"));
     assert!(regular > 100 && bold > regular * 5 / 4, "{regular} and {bold} pixels");
+}
+
+#[test]
+fn other_fonts_supply_missing_characters() {
+    // This font has only `Ж` and `□`, and draws each as a filled square as large as the font size.
+    const SQUARES: &[u8] = include_bytes!("../fixtures/squares.ttf");
+    const SQUARE_INK: usize = 16 * 16;
+    let rasterizer = Rasterizer::with_fallback_fonts(|fonts| fonts.load_font_data(SQUARES.into()));
+    assert_eq!(ink(&rasterizer, 700, "Ж"), SQUARE_INK);
+    assert_eq!(ink(&rasterizer, 400, "Жe"), SQUARE_INK + ink(&rasterizer, 400, "e"));
     assert_eq!(rasterizer.missing_characters(), "");
-    assert!(ink(&rasterizer, 400, "値") > 0, "a box takes its place");
+    assert_eq!(ink(&rasterizer, 400, "東Ж京"), 3 * SQUARE_INK);
+    assert_eq!(rasterizer.missing_characters(), "京東");
+}
+
+#[test]
+fn a_character_that_no_font_has_is_a_box_and_is_reported() {
+    let rasterizer = Rasterizer::with_fallback_fonts(|_| ());
+    assert!(ink(&rasterizer, 400, "値") > 0);
     assert_eq!(rasterizer.missing_characters(), "値");
 }
 
@@ -111,7 +128,7 @@ mod long {
             }
         }
         assert!(symbols.contains(&'·'), "the dot in a Paxos ballot");
-        let rasterizer = Rasterizer::default();
+        let rasterizer = Rasterizer::with_fallback_fonts(|_| ());
         ink(&rasterizer, 400, &symbols.into_iter().collect::<String>());
         assert_eq!(rasterizer.missing_characters(), "");
     }
