@@ -31,7 +31,7 @@ rule-a13-source = Kafka, Eligible Leader Replicas; Kafka, ReplicationControlMana
 
 ## Overview
 
-appointed-doubt-late_heartbeat = "session_timeout" ist nicht länger als "beat". Der Controller erklärt deshalb intakte Broker für ausgefallen und wechselt ständig den Leader. Wähle ein Mehrfaches des Heartbeat-Intervalls.
+appointed-doubt-late_heartbeat = "session_timeout" ist nicht länger als "heartbeat". Der Controller erklärt deshalb intakte Broker für ausgefallen und wechselt ständig den Leader. Wähle ein Mehrfaches des Heartbeat-Intervalls.
 # Rule numbers that the "Why?" panel cites. Do not translate.
 appointed-rule_on-winning = A-3
 appointed-rule_on-running = A-3

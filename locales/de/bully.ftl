@@ -29,7 +29,7 @@ rule-b12-source = Conclave selbst
 
 ## Overview
 
-bully-doubt-late_heartbeat = "silence" ist nicht länger als "heartbeat". Die Follower halten deshalb einen intakten Koordinator immer wieder für ausgefallen. Wähle ein Mehrfaches des Heartbeat-Intervalls.
+bully-doubt-late_heartbeat = "timeout" ist nicht länger als "heartbeat". Die Follower halten deshalb einen intakten Koordinator immer wieder für ausgefallen. Wähle ein Mehrfaches des Heartbeat-Intervalls.
 # Rule numbers that the "Why?" panel cites. Do not translate.
 bully-rule_on-winning = B-2
 bully-rule_on-staying = B-7

@@ -187,7 +187,7 @@ paxos-report-voters_change = { $at } schlägt eine neue Konfiguration mit einem 
 
 ## Warnings about settings
 
-paxos-doubt-late_heartbeat = "window" ist nicht länger als "heartbeat". Die Follower starten deshalb Wahlen, bevor der nächste Heartbeat ankommt, und kein Leader hält sich. Setze es auf ein Mehrfaches des Heartbeat-Intervalls.
+paxos-doubt-late_heartbeat = "timeout" ist nicht länger als "heartbeat". Die Follower starten deshalb Wahlen, bevor der nächste Heartbeat ankommt, und kein Leader hält sich. Setze es auf ein Mehrfaches des Heartbeat-Intervalls.
 
 ## Reasons. These clauses follow a colon or stand alone as sentences; "it" is the node.
 

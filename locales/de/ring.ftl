@@ -23,7 +23,7 @@ rule-c9-source = Conclave selbst (der ursprüngliche Algorithmus sieht keine Aus
 
 ## Overview
 
-ring-doubt-late_heartbeat = "patience" ist nicht länger als "heartbeat". Die Knoten starten deshalb schon zwischen zwei Heartbeats ständig neue Wahlen. Wähle ein Mehrfaches des Heartbeat-Intervalls.
+ring-doubt-late_heartbeat = "timeout" ist nicht länger als "heartbeat". Die Knoten starten deshalb schon zwischen zwei Heartbeats ständig neue Wahlen. Wähle ein Mehrfaches des Heartbeat-Intervalls.
 # Rule numbers that the "Why?" panel cites. Do not translate.
 ring-rule_on-winning = C-5
 ring-rule_on-staying = C-8

@@ -31,7 +31,7 @@ rule-a13-source = Kafka, Eligible Leader Replicas; Kafka, ReplicationControlMana
 
 ## Overview
 
-appointed-doubt-late_heartbeat = "session_timeout" is not longer than "beat", so the controller will keep declaring healthy brokers dead and replacing the leader. Set "session_timeout" to several times the heartbeat interval.
+appointed-doubt-late_heartbeat = "session_timeout" is not longer than "heartbeat", so the controller will keep declaring healthy brokers dead and replacing the leader. Set "session_timeout" to several times the heartbeat interval.
 # Rule numbers that the "Why?" panel cites. Do not translate.
 appointed-rule_on-winning = A-3
 appointed-rule_on-running = A-3

@@ -29,7 +29,7 @@ rule-b12-source = Conclave itself
 
 ## Overview
 
-bully-doubt-late_heartbeat = "silence" is not longer than "heartbeat", so followers will keep suspecting a healthy coordinator. Set "silence" to several times the heartbeat interval.
+bully-doubt-late_heartbeat = "timeout" is not longer than "heartbeat", so followers will keep suspecting a healthy coordinator. Set "timeout" to several times the heartbeat interval.
 # Rule numbers that the "Why?" panel cites. Do not translate.
 bully-rule_on-winning = B-2
 bully-rule_on-staying = B-7
@@ -90,7 +90,7 @@ bully-reason-too_few_answer = too few nodes responded to form a quorum, so it tr
 bully-reason-election_runs = it is already running an election
 bully-reason-still_starting = it has not yet saved its new incarnation number to disk
 bully-reason-follows_nobody = it is not following a coordinator
-bully-reason-highest_id_cannot_yield = the live node with the highest ID is always coordinator, so the coordinator cannot resign or transfer leadership
+bully-reason-highest_id_cannot_yield = the live node with the highest ID is always coordinator, so the coordinator cannot step down or transfer leadership
 bully-reason-has_no_token = Bully has no fencing token, so the node cannot tell that it has been replaced
 bully-reason-keeps_no_log = Bully only elects a coordinator and has no log to write to
 bully-reason-asked_by_a_higher_node = the sender has a higher ID and needs no reply

@@ -187,7 +187,7 @@ paxos-report-voters_change = { $at } proposes a new configuration with a quorum 
 
 ## Warnings about settings
 
-paxos-doubt-late_heartbeat = "window" is not longer than "heartbeat", so followers start elections before the next heartbeat arrives and leadership is never stable. Set "window" to several heartbeat intervals.
+paxos-doubt-late_heartbeat = "timeout" is not longer than "heartbeat", so followers start elections before the next heartbeat arrives and leadership is never stable. Set "timeout" to several heartbeat intervals.
 
 ## Reasons. These clauses follow a colon or stand alone as sentences; "it" is the node.
 

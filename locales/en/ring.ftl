@@ -23,7 +23,7 @@ rule-c9-source = Conclave itself (the original algorithm assumes no failures)
 
 ## Overview
 
-ring-doubt-late_heartbeat = "patience" is not longer than "heartbeat", so nodes will time out between heartbeats and keep starting elections. Set "patience" to several times the heartbeat interval.
+ring-doubt-late_heartbeat = "timeout" is not longer than "heartbeat", so nodes will time out between heartbeats and keep starting elections. Set "timeout" to several times the heartbeat interval.
 # Rule numbers that the "Why?" panel cites. Do not translate.
 ring-rule_on-winning = C-5
 ring-rule_on-staying = C-8
@@ -71,7 +71,7 @@ ring-reason-higher_id_on_its_way = it has already sent a higher ID
 ring-reason-went_all_round = the message has gone all the way around the ring
 ring-reason-follows_a_higher_one = it follows a leader with a higher ID, whose heartbeats will also reach the other leader
 ring-reason-follows_nobody = it is not following a leader
-ring-reason-highest_id_cannot_yield = the node with the highest ID always wins, so the leader cannot resign or transfer leadership
+ring-reason-highest_id_cannot_yield = the node with the highest ID always wins, so the leader cannot step down or transfer leadership
 ring-reason-has_no_token = the ring algorithm has no fencing token, so the node cannot tell that it is stale
 ring-reason-keeps_no_log = the ring algorithm only elects a leader and has no log to write to
 ring-reason-message_lost = a message was lost

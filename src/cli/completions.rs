@@ -1,10 +1,9 @@
 //! `conclave-cli completions`: prints a shell completion script.
 
-use crate::builtin::{EXPERIMENTS, exercise_ids};
+use crate::builtin::{EXPERIMENTS, exercise_ids, scenario_names};
 use crate::output::Output;
 use clap::builder::PossibleValuesParser;
 use clap_complete::Shell;
-use conclave_engine::scenarios::builtin::BuiltinScenario;
 use std::process::ExitCode;
 
 #[derive(clap::Args)]
@@ -32,9 +31,7 @@ pub fn completions(args: &CompletionsArgs, mut command: clap::Command) -> ExitCo
 /// Offers the built-in names that a subcommand accepts in place of its input file.
 fn with_builtin_names(command: clap::Command) -> clap::Command {
     let names: Vec<&'static str> = match command.get_name() {
-        "run" | "export" | "search" | "check" | "link" | "html" => {
-            BuiltinScenario::all().map(|builtin| builtin.id).collect()
-        }
+        "run" | "export" | "search" | "check" | "link" | "html" => scenario_names().collect(),
         "lab" => EXPERIMENTS.iter().map(|&(id, _)| id).collect(),
         "grade" => exercise_ids().collect(),
         _ => return command,

@@ -41,7 +41,7 @@ pub struct GradeArgs {
     /// The sheet of an xlsx workbook, as a name or a number.
     #[arg(long)]
     sheet: Option<String>,
-    /// The number of the header row, or 0 if there is none.
+    /// The number of the header row, or 0 to grade every row.
     #[arg(long, value_name = "ROW")]
     header_row: Option<usize>,
     /// Count only each student's latest submission.

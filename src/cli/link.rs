@@ -1,10 +1,9 @@
 //! `conclave-cli link`: prints a URL that opens a scenario, an exercise, an experiment or scenes in the web app.
 
-use crate::builtin::{EXPERIMENTS, exercise_ids, not_found};
+use crate::builtin::{EXPERIMENTS, exercise_ids, not_found, scenario_names};
 use crate::input::{FileError, read_text};
 use crate::output::{Output, print_stderr, report_errors};
 use crate::source::parse_source;
-use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_formats::document::{DocumentKind, experiment_from_json, parse_document_with};
 use conclave_formats::link::LinkLimitError;
 use conclave_formats::syntax::parser::{self, Json};
@@ -65,7 +64,7 @@ fn find_url(argument: &str) -> Result<String, LinkCommandError> {
     } else if experiment_ids().any(|id| id == argument) {
         Ok(format!("#/lab/{argument}"))
     } else {
-        let known = BuiltinScenario::all().map(|builtin| builtin.id).chain(exercise_ids()).chain(experiment_ids());
+        let known = scenario_names().chain(exercise_ids()).chain(experiment_ids());
         Err(FileError::new(argument, not_found("scenarios", argument, known)).into())
     }
 }

@@ -4,9 +4,9 @@ use crate::builtin::EXPERIMENTS;
 use crate::output::print_text;
 use crate::table::format_table;
 use clap::ValueEnum;
-use conclave_engine::protocols::ALGORITHM_ALIASES;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
+use conclave_formats::document::aliases::{standard, standard_algorithm, standard_scenario};
 use conclave_formats::document::parse_experiment;
 use conclave_learn::exercise::parse_index;
 use conclave_text::{Words, localized_scenario};
@@ -57,7 +57,7 @@ impl Kind {
             Kind::Scenarios => {
                 let row = |builtin: &BuiltinScenario| {
                     let scenario = localized_scenario(builtin);
-                    vec![builtin.id.into(), standard_name(scenario.algorithm.id()), scenario.title]
+                    vec![standard_scenario(builtin), standard_algorithm(scenario.algorithm.id()).into(), scenario.title]
                 };
                 BuiltinScenario::all().map(row).collect()
             }
@@ -69,13 +69,13 @@ impl Kind {
                 let index = parse_index(include_str!("../../assets/exercises/index.en.json")).unwrap_or_default();
                 index
                     .into_iter()
-                    .map(|exercise| vec![exercise.id, standard_name(&exercise.algorithm), exercise.title])
+                    .map(|exercise| vec![exercise.id, standard_algorithm(&exercise.algorithm).into(), exercise.title])
                     .collect()
             }
             Kind::Presets => {
                 let rows = |algorithm: Algorithm| {
                     let row = move |id: &str| {
-                        vec![id.into(), standard_name(algorithm.id()), words(algorithm).name("preset", id)]
+                        vec![id.into(), standard_algorithm(algorithm.id()).into(), words(algorithm).name("preset", id)]
                     };
                     algorithm.presets().into_iter().map(row)
                 };
@@ -85,16 +85,16 @@ impl Kind {
                 let rows = |algorithm: Algorithm| {
                     algorithm.switches().iter().map(move |switch| {
                         let effect = words(algorithm).name("without", switch.id);
-                        vec![switch.id.into(), standard_name(algorithm.id()), switch.rule.to_string(), effect]
+                        vec![
+                            standard(switch.id).into(),
+                            standard_algorithm(algorithm.id()).into(),
+                            switch.rule.to_string(),
+                            effect,
+                        ]
                     })
                 };
                 Algorithm::all().flat_map(rows).collect()
             }
         }
     }
-}
-
-/// An algorithm's name in scenario files, such as `kafka` for the ID `appointed`.
-fn standard_name(id: &str) -> String {
-    ALGORITHM_ALIASES.iter().find(|(_, aliased)| *aliased == id).map_or(id, |(alias, _)| alias).into()
 }

@@ -1,11 +1,10 @@
 //! Resolves a command's input: a file, standard input, a link, or the name of a built-in scenario.
 
-use crate::builtin::not_found;
+use crate::builtin::{not_found, scenario_names};
 use crate::code_file::{is_script, parse_with_code_file};
 use crate::input::{FileError, read_text};
 use crate::output::print_stderr;
 use conclave_engine::playback::Recording;
-use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::scenarios::{Condition, Trigger};
 use conclave_engine::sim::Micros;
 use conclave_formats::document::{DocumentError, parse_search_faults};
@@ -91,7 +90,7 @@ pub fn read_file_or_reference(argument: &str) -> Result<String, DocumentError> {
 }
 
 fn as_reference(argument: &str) -> Result<String, DocumentError> {
-    let ids = BuiltinScenario::all().map(|builtin| builtin.id);
+    let ids = scenario_names();
     match RunSource::is_reference(argument) {
         true => Ok(argument.into()),
         false => Err(DocumentError::at_line(1, not_found("scenarios", argument, ids))),

@@ -106,7 +106,7 @@ test("a changed setting goes into the URL, an invalid one is reported, and both 
   await expect(source, "published results are for the original network").toBeHidden();
   await lab.latency.fill("quick");
   await lab.latency.press("Enter");
-  await expect(lab.errors).toContainText("wires.latency");
+  await expect(lab.errors).toContainText("network.latency");
   await lab.reset.click();
   await expect(page).not.toHaveURL(/set\./);
   await expect(lab.errors).toHaveCount(0);

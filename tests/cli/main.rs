@@ -25,5 +25,6 @@ mod run_rivals;
 mod run_systems;
 mod run_writes;
 mod search;
+mod standard_names;
 mod strict_check;
 mod user_text;

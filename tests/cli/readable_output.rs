@@ -131,7 +131,7 @@ fn mistyped_names_get_a_suggestion() {
         ("run", "raft-splitvote", "Did you mean raft-split-vote?"),
         ("link", "raft-split-voet.yaml", "Did you mean raft-split-vote?"),
         ("lab", "figure16", "Did you mean figure-16?"),
-        ("run", "kafka-paused-leader", "Did you mean appointed-paused-leader?"),
+        ("run", "kafka-paused-laeder", "Did you mean kafka-paused-leader?"),
         ("check", "raft-splitvote", "Did you mean raft-split-vote?"),
         ("lab", "xyz", "conclave-cli list experiments"),
     ] {

@@ -1,7 +1,6 @@
 //! Turns a run from the web app into a figure, and edits its captions.
 
-use crate::document::{aliases, scenario_to_json};
-use crate::syntax::parser::{Json, Value};
+use crate::document::scenario_to_json;
 use crate::syntax::to_yaml;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Recording, SeekTarget, UserAction, last_action_time};
@@ -114,27 +113,9 @@ pub fn remove_caption(scenario: &mut Scenario, index: usize, times: &[Option<Mic
     }
 }
 
-/// The figure as the text of a scenario file, with the field names that the documentation teaches.
+/// The figure as the text of a scenario file.
 pub fn figure_text(figure: &Recording) -> String {
-    let mut document = scenario_to_json(figure);
-    use_standard_names(&mut document);
-    to_yaml(&document)
-}
-
-fn use_standard_names(json: &mut Json) {
-    match &mut json.value {
-        Value::List(items) => items.iter_mut().for_each(use_standard_names),
-        // The keys of these fields are the author's own names, or depend on the algorithm.
-        Value::Map(members) => {
-            for member in
-                members.iter_mut().filter(|it| !["regions", "initial", "settings", "tune"].contains(&it.name.as_str()))
-            {
-                member.name = aliases::standard(&member.name).to_owned();
-                use_standard_names(&mut member.json);
-            }
-        }
-        _ => {}
-    }
+    to_yaml(&scenario_to_json(figure))
 }
 
 /// A Markdown code block for the text of a scenario file.

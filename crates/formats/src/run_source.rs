@@ -2,7 +2,7 @@
 
 use crate::counterexample::preferred_goal;
 use crate::document::{
-    DocumentError, ScenarioFile, parse_document_with, scenario_file_from_json, unknown_name_message,
+    DocumentError, ScenarioFile, aliases, parse_document_with, scenario_file_from_json, unknown_name_message,
 };
 use crate::link::{LinkLimitError, ShareLink};
 use crate::name_rules::is_same_text;
@@ -14,7 +14,6 @@ use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::Question;
 use conclave_engine::scenarios::Trigger;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::search::{Goal, MAX_RUN_TIME, time_to_goal};
 use conclave_engine::sim::{Micros, SECOND};
 use conclave_text::t;
@@ -93,7 +92,7 @@ impl RunSourceError {
 impl RunSource {
     /// Whether `text` is a URL, a link or a built-in scenario id, as opposed to a file name.
     pub fn is_reference(text: &str) -> bool {
-        Url::looks_like_url(text) || BuiltinScenario::by_id(text).is_some()
+        Url::looks_like_url(text) || aliases::find_scenario(text).is_some()
     }
 
     /// Parses a built-in scenario id, a URL or link, or the text of a scenario file.
@@ -101,7 +100,7 @@ impl RunSource {
     /// # Errors
     /// The text doesn't describe a valid run.
     pub fn parse(text: &str) -> Result<RunSource, RunSourceError> {
-        if let Some(builtin) = BuiltinScenario::by_id(text.trim()) {
+        if let Some(builtin) = aliases::find_scenario(text.trim()) {
             let scenario = builtin.scenario();
             let url = format!("#/play/{}?scene={}", scenario.algorithm.id(), builtin.id);
             return Ok(RunSource { url, ..RunSource::new(vec![Recording::new(scenario)]) });

@@ -1,11 +1,13 @@
 //! Standard terms that input accepts in place of a format's original names: `network` for `wires`.
 //!
-//! Both spellings stay valid, and output always uses the original. Names that only produce a "did you mean" hint are in
-//! the `synonyms` module.
+//! Both spellings stay valid. Messages and the files that we write use the standard term, while URLs and
+//! machine-readable reports keep the original. Names that only produce a "did you mean" hint are in the `synonyms` module.
 
 use super::error::{ErrorList, Located};
 use crate::name_rules::is_same_text;
 use crate::syntax::parser::{Json, Member, Value};
+use conclave_engine::protocols::ALGORITHM_ALIASES;
+use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::scenarios::normalize_name;
 use conclave_text::messages::file_errors;
 
@@ -65,6 +67,27 @@ fn are_same(a: &str, b: &str) -> bool {
 /// The standard term to show in messages for a field, action or setting: `network` for `wires`.
 pub fn standard(original: &str) -> &str {
     FIELDS.iter().chain(SETTINGS).find(|(_, known)| *known == original).map_or(original, |&(standard, _)| standard)
+}
+
+/// The standard name of the algorithm with this ID: `kafka` for `appointed`.
+pub fn standard_algorithm(id: &str) -> &str {
+    ALGORITHM_ALIASES.iter().find(|(_, original)| *original == id).map_or(id, |&(standard, _)| standard)
+}
+
+/// The standard name of a built-in scenario: `kafka-lost-leader` for `appointed-lost-leader`.
+pub fn standard_scenario(builtin: &BuiltinScenario) -> String {
+    let Some((algorithm, rest)) = builtin.id.split_once('-') else { return builtin.id.into() };
+    format!("{}-{rest}", standard_algorithm(algorithm))
+}
+
+/// The built-in scenario with this ID or standard name.
+pub(crate) fn find_scenario(name: &str) -> Option<&'static BuiltinScenario> {
+    BuiltinScenario::all().find(|builtin| builtin.id == name || standard_scenario(builtin) == name)
+}
+
+/// The standard name of the Lab metric with this ID: `terms` for `reigns`.
+pub(crate) fn standard_metric(id: &str) -> &str {
+    if id == "reigns" { "terms" } else { id }
 }
 
 /// Replaces each segment of a dotted path with its standard term: `wires.loss` becomes `network.loss`.

@@ -48,6 +48,7 @@ pub fn report_unknown_fields(
             let spellings = known_names.clone().chain(known.iter().copied());
             let suggestion =
                 closest_name(&member.name, spellings).or_else(|| synonyms::suggest_field(&member.name, known));
+            let suggestion = suggestion.map(aliases::standard);
             let default_message = || format_unknown_name(t!("error-kind-field"), &member.name, suggestion, known_names);
             errors.report_key::<()>(input, member, hint(&member.name).unwrap_or_else(default_message));
         }

@@ -34,7 +34,7 @@ pub use json_schema::scenario_schema;
 pub use kind::DocumentKind;
 pub use parse::parse_document_with;
 pub use scenario::action_parser::ActionContext;
-pub use scenario::action_writer::action_to_json;
+pub use scenario::action_writer::action_with_original_names;
 pub use scenario::choices::with_overrides;
 pub use scenario::code::{CodeFile, CodeFileReader, code_too_long_message, inline_code_file};
 pub use scenario::disabled_rules::{DISABLED_RULES_FIELD, find_rule_mask, unknown_rule_message};

@@ -1,5 +1,6 @@
 //! The first step in loading any document: parse the text, and reject files that are something else.
 
+use super::aliases;
 use super::did_you_mean::closest_name;
 use super::did_you_mean::{misplaced_names, synonyms};
 use super::error::{DocumentError, MAX_ERRORS};
@@ -77,5 +78,5 @@ fn is_document_field(name: &str) -> bool {
     let known =
         [field_names::<ScenarioDocument>(), field_names::<ExperimentDocument>(), field_names::<ExerciseDocument>()];
     // Many other file formats have a `version` field too.
-    name != "version" && known.iter().any(|known| known.contains(&name)) || name == "scenes" || is_algorithm()
+    name != "version" && known.iter().any(|known| aliases::is_among(name, known)) || name == "scenes" || is_algorithm()
 }

@@ -36,7 +36,7 @@ pub struct ScenarioDocument {
     pub settings: Json,
     #[serde(default, skip_serializing_if = "is_default")]
     pub without: Json,
-    #[serde(rename = "wires", default, skip_serializing_if = "is_default")]
+    #[serde(rename(serialize = "network", deserialize = "wires"), default, skip_serializing_if = "is_default")]
     pub network: Json,
     #[serde(default, skip_serializing_if = "is_default")]
     pub pauses: Json,

@@ -3,6 +3,7 @@
 use super::error::RouteError;
 use super::find_algorithm;
 use super::lab::{LabRoute, TrialId};
+use crate::document::aliases;
 use crate::link::ShareLink;
 use crate::setup::Setup;
 use crate::syntax::url_tokenizer::Url;
@@ -67,7 +68,7 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
     let segment = |index: usize| url.path.get(index).map(String::as_str).filter(|segment| !segment.is_empty());
     // The path may name a built-in scenario: `play/raft/split-vote` or `play/raft-split-vote`.
     let bare_builtin_id =
-        segment(1).filter(|name| find_algorithm(name).is_none() && BuiltinScenario::by_id(name).is_some());
+        segment(1).filter(|name| find_algorithm(name).is_none() && aliases::find_scenario(name).is_some());
     let algorithm_id = if bare_builtin_id.is_some() { None } else { segment(1) };
     let mut resolve = |key: &str, id: &str, fallback: Algorithm| {
         find_algorithm(id).unwrap_or_else(|| {
@@ -75,7 +76,7 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
                 // The link failed to open, and its own error says why.
                 CUSTOM_ID if url.parameter("s").is_some() => {}
                 CUSTOM_ID => errors.push(RouteError::MissingCode),
-                _ => errors.push(RouteError::invalid_parameter(key, id, fallback.id())),
+                _ => errors.push(RouteError::invalid_parameter(key, id, aliases::standard_algorithm(fallback.id()))),
             }
             fallback
         })
@@ -87,7 +88,7 @@ fn parse_setup(url: &Url, errors: &mut Vec<RouteError>) -> Setup {
     let requested = requested.map(|parameter| (parameter.key.as_str(), parameter.trimmed_value()));
     let requested = requested.or_else(|| Some(("scenario", bare_builtin_id.or(segment(2))?.to_owned())));
     let builtin = requested.and_then(|(key, id)| {
-        let found = BuiltinScenario::by_id(&format!("{}-{id}", algorithm.id())).or_else(|| BuiltinScenario::by_id(&id));
+        let found = BuiltinScenario::by_id(&format!("{}-{id}", algorithm.id())).or_else(|| aliases::find_scenario(&id));
         if found.is_none() {
             errors.push(RouteError::invalid_parameter(key, &id, t!("url-fallback-none")));
         }

@@ -4,7 +4,7 @@ use super::allowance::Allowance;
 use super::grading::Exercise;
 use conclave_engine::playback::Recording;
 use conclave_formats::RunSource;
-use conclave_formats::document::{BoundedInt, DurationValue, ExerciseDocument, scenario_to_json};
+use conclave_formats::document::{BoundedInt, DurationValue, ExerciseDocument, aliases, scenario_to_json};
 use conclave_formats::link::{LinkError, base64_checksum};
 use conclave_formats::syntax::json_pretty;
 use conclave_formats::syntax::parser::{Json, Member};
@@ -33,8 +33,8 @@ impl Exercise {
 
     fn format_file(&self, base: Json, solution: Option<String>) -> String {
         let to_member = |Allowance { name, max }: &Allowance| match max {
-            Some(max) => Member::new(name, u64::from(*max)),
-            None => Member::new(name, true),
+            Some(max) => Member::new(aliases::standard_path(name), u64::from(*max)),
+            None => Member::new(aliases::standard_path(name), true),
         };
         let allow = self.allow.as_ref().map(|allow| allow.iter().map(to_member).collect::<Vec<Member>>());
         json_pretty::format_exercise(&ExerciseDocument {

@@ -8,7 +8,7 @@ use conclave_engine::sim::{
     ClusterLabels, Event, EventId, EventKind, Initiator, LossReason, MessageRef, Micros, RequestId, RequestOutcome,
     Response, Rule, ShortText, Simulation,
 };
-use conclave_formats::document::action_to_json;
+use conclave_formats::document::action_with_original_names;
 use conclave_formats::syntax::parser::Json;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
@@ -211,7 +211,7 @@ fn event_details(kind: EventKind, simulation: &dyn Simulation, algorithm: Algori
         EventKind::Action { index } => match simulation.history().actions.get(index as usize) {
             Some(action) => EventDetails::Action {
                 by: if action.initiator == Initiator::Script { "script" } else { "visitor" },
-                action: action_to_json(&action.fault, algorithm, &ClusterLabels::default()).into(),
+                action: action_with_original_names(&action.fault, algorithm, &ClusterLabels::default()).into(),
                 target: action.target.map(ProcessJson),
             },
             None => EventDetails::Empty {},

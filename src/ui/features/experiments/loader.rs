@@ -6,7 +6,7 @@ use crate::ui::browser::loading::chunk_macro::ChunkLoadError;
 use crate::ui::browser::loading::protocols::load_all_protocols;
 use conclave_engine::lab::{Experiment, ReferencePoints};
 use conclave_formats::document::field_path::{self, PathError};
-use conclave_formats::document::{BoundError, DocumentError, experiment_from_json};
+use conclave_formats::document::{BoundError, DocumentError, aliases, experiment_from_json};
 use conclave_formats::syntax::json_pretty;
 use conclave_formats::syntax::parser::{self, Json};
 use conclave_formats::url::{CUSTOM_EXPERIMENT_ID, LabRoute};
@@ -68,7 +68,7 @@ pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadE
         cluster_timeouts::clear_cluster(&mut json);
     }
     for (path, value) in &route.overrides {
-        let not_json = |_| LoadError::OverrideValue { path: path.clone(), value: value.clone() };
+        let not_json = |_| LoadError::OverrideValue { path: aliases::standard_path(path), value: value.clone() };
         field_path::set(&mut json, &document_path(path), &parser::parse(value).map_err(not_json)?)?;
     }
     load_all_protocols().await.map_err(|ChunkLoadError| LoadError::Chunk)?;
@@ -91,5 +91,5 @@ pub async fn load_experiment(route: &LabRoute) -> Result<LoadedExperiment, LoadE
 
 /// Formats an error without its line number, because the user never sees the generated file.
 fn describe(error: &DocumentError) -> String {
-    format!("{}: {}", error.path.trim_start_matches("base."), error.message)
+    format!("{}: {}", aliases::standard_path(error.path.trim_start_matches("base.")), error.message)
 }

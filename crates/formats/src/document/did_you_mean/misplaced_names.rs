@@ -1,7 +1,7 @@
 //! Hints for names that are valid elsewhere: in a real system's config, at another level or in another algorithm.
 
 use super::synonyms;
-use crate::document::scenario::standard_name;
+use crate::document::scenario::{algorithm_by_name, standard_name};
 use crate::document::{aliases, setting_scopes};
 use conclave_engine::protocols::{
     SETTING_ALIASES, SETTING_PREFIXES, SYSTEMS, SYSTEMS_WITHOUT_PRESET, UNSUPPORTED_SYSTEMS,
@@ -98,7 +98,7 @@ fn find_setting(spellings: &[String], algorithm: Algorithm) -> Option<&'static s
         let own = algorithm.fields().iter().find(|field| to_lookup_key(field.id) == *spelling).map(|field| field.id);
         let is_match =
             |(name, algorithm_id, _): &&(&str, &str, &str)| *algorithm_id == algorithm.id() && name == spelling;
-        own.or_else(|| SETTING_ALIASES.iter().find(is_match).map(|&(_, _, setting)| setting))
+        own.or_else(|| SETTING_ALIASES.iter().find(is_match).map(|&(_, _, setting)| setting)).map(aliases::standard)
     })
 }
 
@@ -135,7 +135,7 @@ pub fn system_hint(name: &str) -> Option<String> {
         // A preset that several algorithms share isn't a system. Look for an algorithm name, as in `ring election`.
         _ => {
             let mut words = name.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() < name.len());
-            let suggestion = words.find_map(|word| Algorithm::by_id(&word.to_ascii_lowercase()))?.id();
+            let suggestion = standard_name(words.find_map(algorithm_by_name)?);
             return Some(t!("error-unknown-name-suggestion", kind = t!("error-kind-algorithm"), name, suggestion));
         }
     };

@@ -12,6 +12,7 @@ use super::from_json::field_names;
 use super::kind::DocumentKind;
 use super::parse::parse_document_with;
 use super::scenario::script::line_entries;
+use super::scenario::standard_name;
 use super::scenario::triggers::WAIT_FIELD;
 use super::scenario::{parse_recording, report_scenario_error};
 use super::schema::{ExperimentDocument, ScenarioDocument, VariantDocument};
@@ -154,7 +155,7 @@ fn parse_metrics(input: &Located<'_>, errors: &mut ErrorList) -> Vec<Metric> {
             }
             Some(metric) => metrics.push(metric),
             None => {
-                let known = Metric::ALL.iter().map(|metric| metric.id());
+                let known = Metric::ALL.iter().map(|metric| aliases::standard_metric(metric.id()));
                 errors.report::<()>(input, unknown_name_message(t!("error-kind-metric"), name, known));
             }
         }
@@ -270,10 +271,12 @@ fn parse_case(json: &Json, errors: &mut ErrorList) -> Option<(Scenario, Measurem
         let was_valid = scenario.open().is_ok();
         scenario.set_detection_timeout(timeout);
         if was_valid && scenario.open().is_err() {
-            return errors.report(&input, t!("error-detection-timeout-range", algorithm = scenario.algorithm.id()));
+            return errors
+                .report(&input, t!("error-detection-timeout-range", algorithm = standard_name(scenario.algorithm)));
         }
         if scenario.detection_timeout() != Some(timeout) {
-            return errors.report(&input, t!("error-detection-timeout-conflict", algorithm = scenario.algorithm.id()));
+            return errors
+                .report(&input, t!("error-detection-timeout-conflict", algorithm = standard_name(scenario.algorithm)));
         }
     }
     if errors.is_empty()

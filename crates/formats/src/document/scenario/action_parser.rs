@@ -174,8 +174,8 @@ fn report_missing_action(
         None if synonyms::is_repeat_field(name) => t!("error-no-repetition").into(),
         None if suggestion.is_none() && find_template(|action| action.id == name).is_some() => {
             let supported = Algorithm::all().filter(|algorithm| algorithm.supports_membership_changes());
-            let supported = supported.map(Algorithm::id).collect::<Vec<_>>().join(", ");
-            t!("error-membership-unsupported", algorithm = context.algorithm.id(), supported)
+            let supported = supported.map(super::standard_name).collect::<Vec<_>>().join(", ");
+            t!("error-membership-unsupported", algorithm = super::standard_name(context.algorithm), supported)
         }
         None => format_unknown_name(t!("error-kind-action"), name, suggestion, known),
     };
@@ -196,7 +196,7 @@ fn fill_fields(
         return match argument.json.value {
             Value::Bool(true) => Some(()),
             Value::String(_) if expect_bool(argument, &mut ErrorList::default()) == Some(true) => Some(()),
-            _ => errors.report(argument, t!("error-action-takes-true", action = action.id)),
+            _ => errors.report(argument, t!("error-action-takes-true", action = aliases::standard(action.id))),
         };
     }
     let nested: Vec<&str> = action.fields.iter().flat_map(|field| nested_fields(&field.value)).copied().collect();

@@ -1,21 +1,43 @@
 //! Converts actions to the JSON of a scenario file.
 
 use super::action_parser::RESUME_ORDERS;
-use super::disabled_rules::{DISABLED_RULES_FIELD, disabled_rules_to_json};
+use super::disabled_rules::DISABLED_RULES_FIELD;
 use super::disk_timing::{SLOW_DISK_FIELDS, disk_timing_to_json};
 use super::message_selector::selector_to_json;
 use super::network_links::{endpoints_to_json, link_config_to_json};
 use super::targets::{process_to_json, target_to_json};
 use super::tune_action::setting_scopes;
 use crate::document::units::drift_rate_to_string;
-use crate::document::{duration_to_string, setting_to_json};
+use crate::document::{aliases, duration_to_string, setting_to_json};
 use crate::syntax::parser::{Json, Member, Value as JsonValue};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::faults::descriptions::{FieldLocation, FieldRef, find_template};
-use conclave_engine::sim::{ClusterLabels, DISABLED_RULES_KEY, Fault, Field, SettingScope, Value};
+use conclave_engine::sim::{ClusterLabels, DISABLED_RULES_KEY, Fault, Field, SettingScope, Value, disabled_rule_ids};
 
 /// The fields that represent an action in a script entry. It refers to nodes and regions by their names in `labels`.
 pub fn action_to_json(fault: &Fault, algorithm: Algorithm, labels: &ClusterLabels) -> Vec<Member> {
+    with_standard_names(action_with_original_names(fault, algorithm, labels))
+}
+
+/// Renames fields and disabled rules to their standard terms, at any depth. No field's name may be the user's own.
+pub(super) fn with_standard_names(mut members: Vec<Member>) -> Vec<Member> {
+    for member in &mut members {
+        member.name = aliases::standard_path(&member.name);
+        match &mut member.json.value {
+            JsonValue::Map(inner) => *inner = with_standard_names(std::mem::take(inner)),
+            JsonValue::List(rules) if member.name == DISABLED_RULES_FIELD => {
+                for rule in rules {
+                    *rule = aliases::standard(rule.as_str().unwrap_or_default()).into();
+                }
+            }
+            _ => {}
+        }
+    }
+    members
+}
+
+/// An action as traces write it, with names such as `mend` for `heal_link`.
+pub fn action_with_original_names(fault: &Fault, algorithm: Algorithm, labels: &ClusterLabels) -> Vec<Member> {
     let mut fault = fault.clone();
     let action = fault.describe();
     let values_at = |location| {
@@ -82,7 +104,7 @@ fn field_to_json(field: &FieldRef<'_>, algorithm: Algorithm, labels: &ClusterLab
 
 fn tuned_setting_to_json(scope: SettingScope, key: u8, value: Value, algorithm: Algorithm) -> Vec<Member> {
     if let (DISABLED_RULES_KEY, Value::Count(bits)) = (key, value) {
-        return vec![Member::new(DISABLED_RULES_FIELD, disabled_rules_to_json(bits, algorithm))];
+        return vec![Member::new(DISABLED_RULES_FIELD, Json::list(disabled_rule_ids(algorithm.switches(), bits)))];
     }
     let general = if let SettingScope::Node(_) = scope { SettingScope::Protocol } else { scope };
     let scope_info = setting_scopes(algorithm).into_iter().find(|&(known, ..)| known == general);

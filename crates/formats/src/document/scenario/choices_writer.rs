@@ -1,5 +1,6 @@
 //! Writes a figure with choices as one scenario file.
 
+use crate::document::aliases;
 use crate::document::from_json::field_names;
 use crate::document::schema::ScenarioDocument;
 use crate::syntax::parser::{Json, Member, Value};
@@ -17,7 +18,7 @@ pub fn document_with_choices(choices: &FigureChoices, documents: &[Json]) -> Jso
         options[choices.default_index].push(Member::new("default", true));
     }
     let mut shared = Vec::new();
-    for &name in field_names::<ScenarioDocument>() {
+    for name in field_names::<ScenarioDocument>().iter().copied().map(aliases::standard) {
         let text = |document: &Json| document.member(name).map(|member| to_json_line(&member.json));
         let is_shared = name == "interventions" || documents.iter().all(|document| text(document) == text(default));
         if !is_shared {

@@ -42,11 +42,11 @@ pub fn find_rule_mask(name: &str, algorithm: Algorithm) -> Option<u64> {
 pub fn unknown_rule_message(name: &str, algorithm: Algorithm) -> String {
     let known = algorithm.switches().iter().map(|switch| aliases::standard(switch.id));
     match Algorithm::all().find(|&other| other != algorithm && find_rule_mask(name, other).is_some()) {
-        Some(other) => t!("error-rule-of-other-algorithm", name, algorithm = other.id()),
+        Some(other) => t!("error-rule-of-other-algorithm", name, algorithm = super::standard_name(other)),
         None => unknown_name_message(t!("error-kind-rule"), name, known),
     }
 }
 
 pub fn disabled_rules_to_json(bits: u64, algorithm: Algorithm) -> Json {
-    Json::list(disabled_rule_ids(algorithm.switches(), bits))
+    Json::list(disabled_rule_ids(algorithm.switches(), bits).map(aliases::standard))
 }

@@ -270,8 +270,7 @@ fn parse_algorithm(document: &Located<'_>, raw: &Json, errors: &mut ErrorList) -
 }
 
 pub(super) fn standard_name(algorithm: Algorithm) -> &'static str {
-    let id = algorithm.id();
-    ALGORITHM_ALIASES.iter().find(|(_, original)| *original == id).map_or(id, |&(standard, _)| standard)
+    aliases::standard_algorithm(algorithm.id())
 }
 
 /// The built-in algorithm that a scenario file names. Unlike parsing the scenario, this works before the algorithm's
@@ -284,7 +283,7 @@ pub fn named_algorithm(text: &str) -> Option<Algorithm> {
     parse_document_with(text, read).ok().flatten()
 }
 
-fn algorithm_by_name(name: &str) -> Option<Algorithm> {
+pub(super) fn algorithm_by_name(name: &str) -> Option<Algorithm> {
     let name = name.trim().to_ascii_lowercase();
     let mut aliases = ALGORITHM_ALIASES.iter().chain(&[(STANDBY_PRESET, STANDBY_ALGORITHM)]);
     let original = aliases.find(|(standard, _)| *standard == name).map(|&(_, original)| original);

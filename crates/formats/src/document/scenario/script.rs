@@ -121,16 +121,13 @@ fn unknown_condition_message(text: &str) -> String {
 
 /// A condition as the documentation spells it.
 pub fn standard_condition_name(condition: Condition) -> String {
-    match condition {
-        Condition::Violation => VIOLATION.into(),
-        Condition::Working(0) => "at work".into(),
-        _ => condition_to_string(condition),
-    }
+    if condition == Condition::Working(0) { "at work".into() } else { condition_to_string(condition) }
 }
 
 /// Formats a condition as the value of `when`.
 pub fn condition_to_string(condition: Condition) -> String {
     match condition {
+        Condition::Violation => VIOLATION.into(),
         Condition::Transition(kind, _) => kind.name().into(),
         Condition::Working(writes) => format!("at work after {writes} writes"),
         Condition::Quiet(duration) => format!("quiet for {}", duration_to_string(duration)),

@@ -1,16 +1,17 @@
 //! Writes a recording as a JSON or YAML scenario file, omitting default values.
 
-use super::action_writer::action_to_json;
+use super::action_writer::{action_to_json, with_standard_names};
 use super::choices_writer::document_with_choices;
 use super::disabled_rules::disabled_rules_to_json;
 use super::disk_timing::{INITIAL_DISK_FIELDS, disk_timing_to_json};
 use super::figure::{WITH_ACTION, caption_text_to_json, caption_to_json, figure_to_json};
 use super::labels::labels_to_json;
 use super::network_links::links_to_json;
+use super::standard_name;
 use super::targets::node_name;
 use super::triggers::trigger_to_json;
 use crate::document::schema::ScenarioDocument;
-use crate::document::{DurationValue, duration_to_string, setting_to_json};
+use crate::document::{DurationValue, aliases, duration_to_string, setting_to_json};
 use crate::syntax::parser::{self, Json, Member};
 use crate::syntax::{json_pretty, to_yaml};
 use conclave_engine::playback::{Recording, UserAction};
@@ -56,7 +57,7 @@ impl ScenarioDocument {
         ScenarioDocument {
             title: scenario.title.to_string(),
             about: scenario.description.to_string(),
-            algorithm: algorithm.id().into(),
+            algorithm: standard_name(algorithm).into(),
             nodes,
             ids,
             names,
@@ -101,7 +102,7 @@ fn values_to_json(values: &[(u8, Value)], fields: &'static [Field]) -> Vec<Membe
     for (index, &(key, value)) in values.iter().enumerate() {
         let is_overridden = values[index + 1..].iter().any(|&(later, _)| later == key);
         if let Some(field) = fields.iter().find(|field| field.key == key && !is_overridden) {
-            members.push(Member::new(field.id, setting_to_json(value, field.kind)));
+            members.push(Member::new(aliases::standard(field.id), setting_to_json(value, field.kind)));
         }
     }
     members
@@ -115,12 +116,13 @@ fn changed_settings<S: Settings>(settings: &S) -> Json {
 
 pub(super) fn settings_changed_from<S: Settings>(base: &S, settings: &S) -> impl Iterator<Item = Member> {
     let changed = S::FIELDS.iter().filter(|field| settings.value(field.key) != base.value(field.key));
-    changed.map(|field| Member::new(field.id, setting_to_json(settings.value(field.key), field.kind)))
+    changed
+        .map(|field| Member::new(aliases::standard(field.id), setting_to_json(settings.value(field.key), field.kind)))
 }
 
 fn initial_state_to_json(initial: &InitialState, scenario: &Scenario) -> Member {
     let mut members: Vec<Member> = initial.down.then(|| Member::new("down", true)).into_iter().collect();
-    members.extend(disk_timing_to_json(initial.disk_override, INITIAL_DISK_FIELDS));
+    members.extend(with_standard_names(disk_timing_to_json(initial.disk_override, INITIAL_DISK_FIELDS)));
     members.extend(initial.disk.iter().map(|(name, data)| Member::new(name, data)));
     members.extend(values_to_json(&initial.settings, scenario.algorithm.fields()));
     let name = node_name(initial.process, &scenario.labels);

@@ -81,14 +81,23 @@ fn SheetSelect(state: GradeState) -> impl IntoView {
 
 #[component]
 fn HeaderSelect(state: GradeState) -> impl IntoView {
+    /// The value of the choice that names a skipped title. Choosing "None" instead grades the title's rows too.
+    const TITLE: usize = 0;
     let choices = Signal::derive(move || {
-        let rows = state.setup().sheet().map(|sheet| sheet.leading_rows()).unwrap_or_default().into_iter();
-        with_none(
-            rows.map(|(number, preview)| Choice::new(Some(number), t!("gradebook-row-option", number, preview)))
-                .collect(),
-        )
+        let Some(sheet) = state.setup().sheet() else { return Vec::new() };
+        let row_choice =
+            |(number, preview): (usize, String)| Choice::new(Some(number), t!("gradebook-row-option", number, preview));
+        let mut choices = with_none(sheet.leading_rows().into_iter().map(row_choice).collect());
+        let titles: Vec<String> = sheet.title_rows().iter().map(|(_, text)| quoted(text)).collect();
+        if !titles.is_empty() {
+            choices.insert(0, Choice::new(Some(TITLE), t!("gradebook-title-only", title = titles.join(", "))));
+        }
+        choices
     });
-    let selected = Signal::derive(move || state.setup().sheet().map(|sheet| sheet.header_row()));
+    let selected = Signal::derive(move || {
+        let sheet = state.setup().sheet()?;
+        Some(if sheet.title_rows().is_empty() { sheet.header_row() } else { Some(TITLE) })
+    });
     let on_change = Callback::new(move |number| state.change(|setup| setup.choose_header_row(number)));
     view! { <Select label=t!("gradebook-header-row") act="HeaderRow" choices selected on_change/> }
 }
