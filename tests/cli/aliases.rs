@@ -1,7 +1,7 @@
 //! Input accepts the standard term wherever a format's original name is unusual, and both mean the same.
 
 use crate::run_check_link::{cli, stdout_lines};
-use conclave_formats::document::{DocumentError, format_scenario_json, parse_experiment, parse_scenario};
+use conclave_formats::document::{DocumentError, parse_experiment, parse_scenario};
 use conclave_learn::exercise::parse_exercise;
 
 /// Expands every `<standard|original>` in a template, and returns the standard and the original text.
@@ -79,10 +79,11 @@ fn an_alias_applies_only_to_algorithms_that_have_the_setting() {
 }
 
 #[test]
-fn output_keeps_the_original_names() {
-    let written =
-        format_scenario_json(&parse_valid(parse_scenario, "{ algorithm: kafka, network: { tail_probability: 1% } }"));
-    assert!(["\"appointed\"", "\"wires\"", "\"tail_chance\""].iter().all(|name| written.contains(name)), "{written}");
+fn traces_keep_the_original_names() {
+    let scenario =
+        "{ algorithm: kafka, script: [{ at: 1s, tune: { network.loss: 1% } }, { at: 2s, step_down: leader }] }";
+    let trace = stdout_lines(&cli(&["run", "-", "--events", "--until", "3s"], scenario)).concat();
+    assert!(["\"appointed\"", "\"wires.loss\"", "\"resign\""].iter().all(|name| trace.contains(name)));
 }
 
 #[test]

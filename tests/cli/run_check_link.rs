@@ -175,8 +175,8 @@ fn run_warns_if_it_ends_before_the_script() {
 fn check_warns_about_conflicting_timing_settings() {
     for (algorithm, settings, setting) in [
         ("raft", "{ election_timeout: [50ms, 90ms], heartbeat: 90ms }", "election_timeout"),
-        ("paxos", "{ window: 100ms, heartbeat: 100ms }", "window"),
-        ("bully", "{ silence: 100ms, heartbeat: 100ms }", "silence"),
+        ("paxos", "{ window: 100ms, heartbeat: 100ms }", "timeout"),
+        ("bully", "{ silence: 100ms, heartbeat: 100ms }", "timeout"),
         ("lease", "{ lease_duration: 2s, renew_deadline: 2s }", "renew_deadline"),
     ] {
         let output = cli(&["check", "-"], &format!("algorithm: {algorithm}\nsettings: {settings}\n"));

@@ -80,7 +80,8 @@ fn errors_and_suggestions_use_standard_names() {
     for algorithm in Algorithm::all() {
         for mistake in &mistakes {
             let errors = parse_scenario(&format!("algorithm: {}\n{mistake}", algorithm.id())).err().unwrap_or_default();
-            errors.iter().for_each(|error| assert_standard(&error.to_string()));
+            // One of Kafka's message types is called `beat`.
+            errors.iter().for_each(|error| assert_standard(&error.to_string().replace(r#""kind": "beat""#, "")));
         }
     }
     for file in [

@@ -9,11 +9,13 @@ mod default_span;
 mod encoder;
 mod error;
 #[cfg(feature = "resvg")]
-mod fonts;
+mod fallback_fonts;
 mod palette;
 #[cfg(feature = "resvg")]
 mod rasterizer;
 mod svg_source;
+#[cfg(feature = "resvg")]
+mod text_layout;
 
 pub use clip::{Clip, Frame, MAX_PLAYING_TIME};
 pub use default_span::{ChosenSpan, choose_span};

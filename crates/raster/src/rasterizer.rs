@@ -1,15 +1,14 @@
 //! Converts exported SVG to pixels with resvg.
 
-use crate::fonts::Fonts;
+use crate::fallback_fonts::FallbackFonts;
 use crate::svg_source::PixelSize;
+use crate::text_layout;
 use fontdb::Database;
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::{self, Options, Resolvers, Tree};
+use resvg::usvg::{self, Tree};
+use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
 
-/// Stands for a character that no font has.
-const BOX: &str = "□";
-/// The size of text that sets none, which is the same as in a browser.
-const DEFAULT_FONT_SIZE_PX: f32 = 16.0;
 /// By default, a PNG has this many pixels per CSS pixel, so that it is sharp on a high-resolution screen.
 const PNG_SCALE: f32 = 2.0;
 
@@ -23,7 +22,8 @@ pub enum RasterError {
 
 /// Draws SVG documents. Several threads may share one.
 pub struct Rasterizer {
-    fonts: Fonts,
+    fallbacks: FallbackFonts,
+    missing: Mutex<BTreeSet<char>>,
 }
 
 impl Default for Rasterizer {
@@ -35,7 +35,7 @@ impl Default for Rasterizer {
 impl Rasterizer {
     /// A rasterizer that calls `load` for more fonts, once it meets a character that the bundled font lacks.
     pub fn with_fallback_fonts(load: fn(&mut Database)) -> Rasterizer {
-        Rasterizer { fonts: Fonts::new(load) }
+        Rasterizer { fallbacks: FallbackFonts::new(load), missing: Mutex::default() }
     }
 
     /// Draws `svg` scaled to `size`, and returns four bytes per pixel, row by row.
@@ -60,17 +60,12 @@ impl Rasterizer {
 
     /// The characters that were drawn as boxes so far, because no font has them.
     pub fn missing_characters(&self) -> String {
-        self.fonts.missing_characters().replace(BOX, "")
+        self.missing.lock().unwrap_or_else(PoisonError::into_inner).iter().collect()
     }
 
     fn parse(&self, svg: &str) -> Result<Tree, usvg::Error> {
-        let options = Options { font_size: DEFAULT_FONT_SIZE_PX, ..Options::default() };
-        let tree = Tree::from_str(svg, &options, &Resolvers { font: &self.fonts, ..Resolvers::default() })?;
-        // usvg stops looking for fonts at the first character of a text that no font has, so try again without it.
-        let missing: Vec<char> = self.missing_characters().chars().collect();
-        if svg.contains(missing.as_slice()) {
-            return self.parse(&svg.replace(missing.as_slice(), BOX));
-        }
+        let (tree, missing) = text_layout::parse(svg, &self.fallbacks)?;
+        self.missing.lock().unwrap_or_else(PoisonError::into_inner).extend(missing);
         Ok(tree)
     }
 }

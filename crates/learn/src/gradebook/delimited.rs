@@ -55,6 +55,8 @@ fn declared_delimiter(text: &str) -> (Option<u8>, &str) {
 /// The delimiter that best splits the rows into equally many cells and leaves links in cells of their own. Returns
 /// `None` if no delimiter splits a significant share of the rows.
 fn detect_delimiter(text: &str) -> Option<u8> {
+    // The semicolon in a link that was copied from HTML is no evidence of a delimiter.
+    let text = &text.replace("&amp;", "&");
     let score = |delimiter: u8| {
         let rows: Vec<Row> = records(text, delimiter).take(SAMPLE_ROWS).map(|(row, _)| row).collect();
         let split_rows = || rows.iter().filter(|row| row.cells.len() > 1);
@@ -97,9 +99,10 @@ fn unquoted_cell(text: &str) -> Cell {
     Cell::new(text.strip_prefix(" \"").and_then(|text| text.strip_suffix('"')).unwrap_or(text))
 }
 
-/// Whether a row is empty, a `# comment` or a rule, such as the line under the header of a Markdown table.
+/// Whether a row is empty, a `# comment`, a code fence or a rule, such as the line under the header of a Markdown table.
 fn is_blank(row: &Row) -> bool {
-    let is_comment = row.cells[0].text.starts_with("# ") && row.cells[1..].iter().all(Cell::is_empty);
+    let is_comment = ["# ", "```"].iter().any(|start| row.cells[0].text.starts_with(start))
+        && row.cells[1..].iter().all(Cell::is_empty);
     is_comment && link_start(&row.cells[0].text).is_none()
         || row.cells.iter().all(|cell| cell.text.trim_matches(['-', ':', '=', '+', ' ']).is_empty())
 }

@@ -81,7 +81,7 @@ fn a_rejected_file_or_exercise_leaves_the_results() {
     let mut grading = reading(class());
     outcomes(&mut grading);
     let files = [
-        ("scan.csv", Ok(b"%PDF-1.7".to_vec())),
+        ("scan.csv", Ok(b"%PDF-1.7\n%\xe2\xe3\xcf\xd3".to_vec())),
         ("empty.csv", Ok(Vec::new())),
         ("gone.csv", Err(OpenError::Unreadable)),
     ];

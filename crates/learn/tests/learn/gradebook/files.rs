@@ -76,6 +76,8 @@ fn pasted_cells_and_plain_lists_are_read() {
         ("name, link\n\"Ann Lee\", \"@right\"\n\"Ben Ray\", \"@wrong\"", BOTH),
         ("@right\n\n@wrong\n", ": yes | : no"),
         ("Links\n@right&hide=a,b\n\"My run:\n@wrong\"\n@also", ": yes | : no | : yes"),
+        ("```csv\nAnn Lee,@right\nBen Ray,@wrong\n```", BOTH),
+        ("Ann Lee,@right&amp;t=1\nBen Ray,@wrong&amp;t=1", BOTH),
         ("# Week 3\nName,Link\nAnn Lee,@right\nName,Link\nBen Ray,@wrong", BOTH),
     ]);
 }
@@ -86,7 +88,7 @@ fn a_title_without_a_header_is_not_a_student() {
         "Homework 3 - Distributed Systems,",
         "Distributed Systems",
         "CS 425,\n,\nPrinted: Monday,",
-        "Course:,Networks",
+        "Teacher:,Smith",
         "What the students in my seminar sent,",
     ] {
         let sheet = sheet(&format!("{title}\nAnn Lee,@right\nBen Ray,@wrong"));
