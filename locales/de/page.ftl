@@ -41,7 +41,7 @@ page-embed-other-range = Das Attribut start oder stop weicht von der Aufzeichnun
 page-embed-other-language = Die Aufzeichnung ist nicht in der Sprache der Seite, deshalb wird die Live-Abbildung geladen. Erzeuge das HTML mit der Option lang={ $language } neu.
 page-embed-missing-file = Der Server hat { $file } mit dem Status { $status } beantwortet.
 page-embed-html-file = Der Server hat { $file } mit einer HTML-Seite beantwortet. Prüfe den Pfad der Datei.
-page-embed-not-utf8 = Speichere { $file } mit der Kodierung UTF-8.
+page-embed-encoding = Speichere { $file } mit der Kodierung UTF-8.
 page-embed-unreachable = { $file } konnte nicht heruntergeladen werden. Prüfe die Verbindung, die connect-src-Richtlinie der Seite und bei einer Datei von einem anderen Origin die CORS-Header.
 page-embed-invalid-height = ist ungültig. Verwende auto, eine Pixelzahl oder eine Länge in px, em, rem oder vh.
 page-embed-invalid-load = ist ungültig. Verwende click oder entferne das Attribut.

@@ -45,7 +45,7 @@ page-embed-other-range = The start or stop attribute differs from the recording,
 page-embed-other-language = The recording is not in the page's language, so the live figure is loaded. Generate the HTML again with the option lang={ $language }.
 page-embed-missing-file = The request for { $file } failed with HTTP status { $status }.
 page-embed-html-file = The server answered { $file } with an HTML page. Check the file's path.
-page-embed-not-utf8 = Save { $file } with UTF-8 encoding.
+page-embed-encoding = Save { $file } with UTF-8 encoding.
 page-embed-unreachable = { $file } could not be downloaded. Check the connection, the page's connect-src policy and, for a file from another origin, its CORS headers.
 # These two follow an attribute, as in: height="tall" is not valid.
 page-embed-invalid-height = is not valid. Use auto, a number of pixels, or a length in px, em, rem or vh.

@@ -7,7 +7,11 @@ import { mouse, offset } from "./support/pointers.mjs";
 import { expectAccessible } from "./support/screens.mjs";
 import { BUILD, expect, test } from "./support/test.mjs";
 
-test("the app loads each file once, and only files that the size ceiling counts", async ({ page, appUrl, requests }) => {
+test("the app loads each file once, and only files that the size ceiling counts", async ({
+  page,
+  appUrl,
+  requests,
+}) => {
   const play = new PlayPage(page);
   await play.open("", { firstVisit: true });
   await expect(play.main).toBeVisible();

@@ -56,7 +56,7 @@ function decode(bytes, file) {
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
-    throw new Error("{{page-embed-not-utf8}}".replace("{file}", () => file));
+    throw new Error("{{page-embed-encoding}}".replace("{file}", () => file));
   }
 }
 
