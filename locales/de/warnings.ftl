@@ -62,7 +62,6 @@ error-cause-nothing-to-heal = es gibt keine unterbrochene Verbindung, die sich s
 error-cause-already-cut = diese Verbindungen sind schon unterbrochen
 error-cause-needs-action = "{ $condition }" tritt ohne diese oder eine spätere Aktion nicht ein, daher hilft keine Verzögerung; setze die Bildunterschrift unter die auslösende Aktion
 error-cause-cut-from-service = { $cause }. { $service } ist für { $nodes } nicht erreichbar: Bei einer Partition gehört der Dienst zur ersten Gruppe, sofern er in keiner anderen steht
-error-figure-empty = "figure" hat keinen Wert und wird ignoriert; schreibe figure: { "{}" } für eine Abbildung mit den Standardebenen
 error-names-are-not-ids = die Zahlen in den Namen sind keine IDs, daher hat der letzte Knoten der Liste den höchsten Rang; ergänze ids: [{ $ids }], um sie als IDs zu verwenden
 error-app-has-no-messages = "{ $action }" wirkt nicht auf Anfragen und Antworten der App. Um eine Antwort zu verlieren, trenne die Verbindung zur App mit "one_way: true"
 error-client-has-no-links = das wirkt nicht auf den Client der Ebene "values", der jeden laufenden Knoten erreicht; wähle mit "to" den Knoten für jeden Request
@@ -185,20 +184,7 @@ scenes-two-runs = Dieser Link vergleicht zwei Läufe, eine Szene kann aber nur e
 
 ## Importing the wrong kind of file
 
-files-not-utf8 = ist kein gültiges UTF-8; speichere die Datei mit der Kodierung UTF-8
-files-invalid-utf16 = ist abgeschnitten oder beschädigt: Ein UTF-16-Zeichen ist unvollständig
-
-## File formats, inserted as $format
-
-files-format-image = ein Bild
-files-format-pdf = eine PDF-Datei
-files-format-compressed = eine komprimierte Datei
-files-format-zip = ein ZIP-Archiv oder Office-Dokument
-files-format-office = ein Office-Dokument
-files-format-executable = ein ausführbares Programm
-files-format-media = eine Audio- oder Videodatei
-files-format-database = eine Datenbank
-files-format-binary = eine Binärdatei
+files-not-unicode = ist kein Unicode-Text; speichere die Datei mit der Kodierung UTF-8
 
 ## Errors of an embed. Command and parameter names are not translated.
 
@@ -208,7 +194,7 @@ embed-traces-only = Dieser Frame zeigt einen Trace und kann nur andere Traces la
 ## Experiment results (CSV)
 
 error-results-empty = die Datei enthält keine Zeilen
-error-results-binary = dies ist { $format }; speichere die Zeilen als CSV
+error-results-not-unicode = dies ist kein Unicode-Text; speichere die Zeilen als "CSV UTF-8"
 error-results-columns = die Zeile passt nicht zu diesem Experiment; erwartet werden die Spalten { $header }
 error-results-order = erwartet wird die Zeile für Seed { $seed }, { $case }
 error-results-value = "{ $value }" ist kein gültiger Seed oder Messwert; erwartet wird eine ganze Zahl ohne Tausendertrennzeichen

@@ -42,7 +42,7 @@ pub struct GradeArgs {
     /// The sheet of an xlsx workbook, as a name or a number.
     #[arg(long)]
     sheet: Option<String>,
-    /// The number of the header row, or 0 if there is none.
+    /// The number of the header row, or 0 to grade every row.
     #[arg(long, value_name = "ROW")]
     header_row: Option<usize>,
     /// Count only each student's latest submission.
@@ -119,11 +119,8 @@ fn load_exercise(argument: &str, library: &mut Library) -> Result<usize, Vec<Fil
 /// Grades the answers and returns the results as CSV.
 fn grade_file(args: &GradeArgs, library: &mut Library, exercise: usize) -> Result<String, AnswersError> {
     let report = |message: &dyn Display| print_stderr(format_args!("{}: {message}", args.answers));
-    let file = read_tables(&read_up_to(&args.answers, MAX_FILE_BYTES as u64 + 1)?)?;
-    if file.is_legacy_encoding {
-        report(&t!("gradebook-cli-warning", message = t!("gradebook-legacy-encoding")));
-    }
-    let mut sheets: Vec<Sheet> = file.tables.into_iter().map(|table| SheetReader::new(table).finish()).collect();
+    let tables = read_tables(&read_up_to(&args.answers, MAX_FILE_BYTES as u64 + 1)?)?;
+    let mut sheets: Vec<Sheet> = tables.into_iter().map(|table| SheetReader::new(table).finish()).collect();
     sheets.iter().for_each(|sheet| library.add_linked_exercises(sheet));
     let mut sheet = sheets.swap_remove(choose_sheet(args, &sheets, library, exercise)?);
     if let Some(row) = args.header_row {
@@ -219,6 +216,7 @@ fn describe_choices(sheet: &Sheet, names: &[usize], answers: usize) -> Vec<Strin
     if !sheet.name.is_empty() {
         lines.push(t!("gradebook-cli-sheet", sheet = sheet.name));
     }
+    lines.extend(sheet.title_rows().into_iter().map(|(row, text)| t!("gradebook-cli-title", row, text)));
     lines.push(match sheet.header_row() {
         Some(row) => t!("gradebook-cli-header", row),
         None => t!("gradebook-cli-no-header").into(),

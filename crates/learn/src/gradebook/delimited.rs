@@ -13,12 +13,8 @@ const SAMPLE_ROWS: usize = 200;
 /// # Errors
 /// The text has an unclosed quotation mark, or too many rows, columns or cells.
 pub(super) fn read_table(text: &str) -> Result<Table, TableError> {
-    // The semicolon of an HTML entity must not count as a delimiter.
-    let text = text.replace("\r\n", "\n").replace('\r', "\n").replace("&amp;", "&").replace("&nbsp;", " ");
-    // Text pasted from a chat or notes app may be wrapped in a code fence.
-    let fenced = text.trim_start().strip_prefix("```").and_then(|text| text.split_once('\n'));
-    let text = fenced.map_or(text.as_str(), |(_, text)| text.trim_end().trim_end_matches('`'));
-    let (declared, text) = declared_delimiter(text);
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let (declared, text) = declared_delimiter(&text);
     let rows: Vec<Row> = match declared.or_else(|| detect_delimiter(text)) {
         Some(delimiter) => {
             let mut cells = 0;
@@ -59,6 +55,8 @@ fn declared_delimiter(text: &str) -> (Option<u8>, &str) {
 /// The delimiter that best splits the rows into equally many cells and leaves links in cells of their own. Returns
 /// `None` if no delimiter splits a significant share of the rows.
 fn detect_delimiter(text: &str) -> Option<u8> {
+    // The semicolon in a link that was copied from HTML is no evidence of a delimiter.
+    let text = &text.replace("&amp;", "&");
     let score = |delimiter: u8| {
         let rows: Vec<Row> = records(text, delimiter).take(SAMPLE_ROWS).map(|(row, _)| row).collect();
         let split_rows = || rows.iter().filter(|row| row.cells.len() > 1);
@@ -101,9 +99,10 @@ fn unquoted_cell(text: &str) -> Cell {
     Cell::new(text.strip_prefix(" \"").and_then(|text| text.strip_suffix('"')).unwrap_or(text))
 }
 
-/// Whether a row is empty, a `# comment` or a rule, such as the line under the header of a Markdown table.
+/// Whether a row is empty, a `# comment`, a code fence or a rule, such as the line under the header of a Markdown table.
 fn is_blank(row: &Row) -> bool {
-    let is_comment = row.cells[0].text.starts_with("# ") && row.cells[1..].iter().all(Cell::is_empty);
+    let is_comment = ["# ", "```"].iter().any(|start| row.cells[0].text.starts_with(start))
+        && row.cells[1..].iter().all(Cell::is_empty);
     is_comment && link_start(&row.cells[0].text).is_none()
         || row.cells.iter().all(|cell| cell.text.trim_matches(['-', ':', '=', '+', ' ']).is_empty())
 }

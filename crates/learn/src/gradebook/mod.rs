@@ -29,6 +29,7 @@ mod submission_order;
 mod submissions;
 mod table;
 mod timestamp;
+mod title_rows;
 mod xlsx;
 
 pub use answer::{ExerciseLink, find_exercise_link};
@@ -42,4 +43,4 @@ pub use report::{Summary, all_columns_csv, detailed_csv, grades_csv, summarize};
 pub use sample::sample_csv;
 pub use sheet::{Sheet, SheetReader};
 pub use submissions::{Counting, IdenticalGroup, Submissions, list_students};
-pub use table::{MAX_FILE_BYTES, MAX_ROWS, Table, TableError, TableFile, read_tables};
+pub use table::{MAX_FILE_BYTES, MAX_ROWS, Table, TableError, read_tables};

@@ -240,7 +240,7 @@ fn parse_single_run(document: &Located<'_>, errors: &mut ErrorList) -> Option<Re
             errors.report::<()>(&script, t!("error-script-too-long", limit = MAX_SCRIPT_ENTRIES));
         }
     }
-    if let Some(figure) = document.with_child("figure", &raw.figure) {
+    if let Some(figure) = document.child("figure") {
         scenario.figure = figure::parse_figure(&figure, context, errors);
     }
     if let Some(allowed) = document.with_child(FAULTS_KEY, &raw.faults) {
@@ -272,8 +272,7 @@ fn parse_algorithm(document: &Located<'_>, raw: &Json, errors: &mut ErrorList) -
 }
 
 pub(super) fn standard_name(algorithm: Algorithm) -> &'static str {
-    let id = algorithm.id();
-    ALGORITHM_ALIASES.iter().find(|(_, original)| *original == id).map_or(id, |&(standard, _)| standard)
+    aliases::standard_algorithm(algorithm.id())
 }
 
 /// The built-in algorithm that a scenario file names. Unlike parsing the scenario, this works before the algorithm's
@@ -286,7 +285,7 @@ pub fn named_algorithm(text: &str) -> Option<Algorithm> {
     parse_document_with(text, read).ok().flatten()
 }
 
-fn algorithm_by_name(name: &str) -> Option<Algorithm> {
+pub(super) fn algorithm_by_name(name: &str) -> Option<Algorithm> {
     let name = name.trim().to_ascii_lowercase();
     let mut aliases = ALGORITHM_ALIASES.iter().chain(&[(STANDBY_PRESET, STANDBY_ALGORITHM)]);
     let original = aliases.find(|(standard, _)| *standard == name).map(|&(_, original)| original);

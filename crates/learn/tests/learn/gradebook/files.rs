@@ -76,25 +76,53 @@ fn pasted_cells_and_plain_lists_are_read() {
         ("name, link\n\"Ann Lee\", \"@right\"\n\"Ben Ray\", \"@wrong\"", BOTH),
         ("@right\n\n@wrong\n", ": yes | : no"),
         ("Links\n@right&hide=a,b\n\"My run:\n@wrong\"\n@also", ": yes | : no | : yes"),
+        ("```csv\nAnn Lee,@right\nBen Ray,@wrong\n```", BOTH),
+        ("Ann Lee,@right&amp;t=1\nBen Ray,@wrong&amp;t=1", BOTH),
         ("# Week 3\nName,Link\nAnn Lee,@right\nName,Link\nBen Ray,@wrong", BOTH),
     ]);
 }
 
 #[test]
-fn text_is_decoded_from_common_encodings() {
+fn a_title_without_a_header_is_not_a_student() {
+    for title in [
+        "Homework 3 - Distributed Systems,",
+        "Distributed Systems",
+        "CS 425,\n,\nPrinted: Monday,",
+        "Teacher:,Smith",
+        "What the students in my seminar sent,",
+    ] {
+        let sheet = sheet(&format!("{title}\nAnn Lee,@right\nBen Ray,@wrong"));
+        assert_eq!(verdicts(&grade(&sheet)), BOTH, "{title}");
+        assert_eq!(sheet.title_rows()[0].0, 1, "{title}");
+    }
+    let mut sheet = sheet("Week 3,\nAnn Lee,@right");
+    assert!(sheet.set_header_row(None) && sheet.student_count() == 2 && sheet.title_rows().is_empty());
+}
+
+#[test]
+fn a_first_student_without_an_answer_is_not_a_title() {
+    for table in [
+        "Cy,\nAnn Lee,@right\nBen Ray,@wrong",
+        "Juan Carlos de la Cruz\nAnn,@right\nBen,@wrong",
+        "Cy Young,sorry: no time\nAnn Lee,@right\nBen Ray,@wrong",
+        "cy@example.org,\nAnn Lee,@right\nBen Ray,@wrong",
+        "cy3,\nann1,@right\nben2,@wrong",
+        "sorry,Cy\n@right,Ann\n@wrong,Ben",
+    ] {
+        assert_eq!(sheet(table).student_count(), 3, "{table}");
+    }
+}
+
+#[test]
+fn unicode_is_read_and_other_encodings_are_refused() {
     let text = with_links("Name\tLink\r\nZoë O’Neil\t@right\r\n");
     let utf16 = |to_bytes: fn(u16) -> [u8; 2]| format!("\u{feff}{text}").encode_utf16().flat_map(to_bytes).collect();
-    let windows_1252 = text.chars().map(|c| if c == '’' { 0x92 } else { c as u8 }).collect();
-    let files: [(Vec<u8>, bool); 4] = [
-        (format!("\u{feff}{text}").into_bytes(), false),
-        (utf16(u16::to_le_bytes), false),
-        (utf16(u16::to_be_bytes), false),
-        (windows_1252, true),
-    ];
-    for (bytes, is_legacy) in files {
+    for bytes in [format!("\u{feff}{text}").into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
         assert_eq!(verdicts(&grade(&read_sheets(&bytes)[0])), "Zoë O’Neil: yes");
-        assert_eq!(read_tables(&bytes).expect("a table").is_legacy_encoding, is_legacy);
     }
+    let windows_1250 = [b"\xa3ukasz Dvo\xf8\xe1k,", with_links("@right").as_bytes()].concat();
+    let advice = read_tables(&windows_1250).expect_err("a legacy encoding").to_string();
+    assert!(advice.contains("UTF-8") && advice.contains("xlsx"), "{advice}");
 }
 
 /// The workbook has instructions, answers under a title, answers to another exercise and a hidden sheet. Ann's answer is
@@ -122,11 +150,9 @@ mod long {
         assert_eq!(error("a,".repeat(1_000).as_bytes()), Some(TableError::TooManyColumns));
         assert_eq!(error(format!("a{}\n", ",".repeat(200)).repeat(5_000).as_bytes()), Some(TableError::TooManyCells));
         assert_eq!(error(&vec![b'a'; MAX_FILE_BYTES + 1]), Some(TableError::TooLarge));
-        assert_eq!(error(b"\xd0\xcf\x11\xe0\xa1\xb1"), Some(TableError::OldOrEncryptedWorkbook));
-        for (bytes, kind) in
-            [(&b"%PDF-1.7"[..], "PDF"), (b"<!DOCTYPE html><table>", "HTML"), (b"[[{\"name\":1}]]", "JSON")]
-        {
-            assert!(error(bytes).is_some_and(|error| error.to_string().contains(kind)), "{kind}");
+        assert_eq!(error(b"\xd0\xcf\x11\xe0\xa1\xb1"), Some(TableError::NotUnicode));
+        for bytes in [&b"<!DOCTYPE html><table>"[..], b"[[{\"name\":1}]]"] {
+            assert_eq!(error(bytes), Some(TableError::NotATable));
         }
         let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
         let options = zip::write::SimpleFileOptions::default().compression_level(Some(1));
