@@ -163,6 +163,23 @@ common-reason-not_paused = der Knoten ist nicht pausiert
 common-reason-members_stay = dieser Algorithmus unterstützt keine Mitgliederwechsel
 common-reason-all_on_one_side = alle Knoten lägen auf derselben Seite der Partition
 common-reason-no_such_message = diese Nachricht ist nicht mehr unterwegs
+common-reason-not_a_process = diese Aktion gilt nur für einen Knoten oder einen Server
+common-reason-not_a_node = nur ein Knoten kann Mitglied oder Leader sein
+common-reason-no_running_timer = auf dem Knoten läuft kein Timer
+common-reason-no_such_traffic = dieses Szenario sendet keine solchen Nachrichten
+common-reason-client_down = der Client ist ausgefallen
+common-reason-client_cut_off = der Client ist vom Knoten getrennt
+common-reason-setting_is_fixed = diese Einstellung lässt sich während dieses Laufs nicht ändern
+common-reason-setting_is_unused = das Ziel verwendet diese Einstellung nicht
+common-reason-nothing_to_heal = es gibt keine unterbrochene Verbindung, die sich so wiederherstellen ließe
+common-reason-already_cut = diese Verbindungen sind schon unterbrochen
+common-reason-already_set = dieser Wert ist bereits eingestellt
+common-reason-no_such_link = zwischen diesen beiden Enden gibt es keine Verbindung
+common-reason-no_disk = die Festplatte dieses Knotens wird in diesem Algorithmus nicht simuliert
+common-reason-no_pending_write = der Knoten hat keinen ausstehenden Schreibvorgang
+common-reason-message_stalled = die Nachricht steckt in einer blockierten Verbindung fest
+common-reason-discards_duplicates = eine TCP-Verbindung verwirft Duplikate
+common-reason-too_many_messages = es sind zu viele Nachrichten unterwegs
 common-reason-bad_value = der Wert liegt außerhalb des zulässigen Bereichs
 
 ## Actions. These complete a sentence that starts with "You" or "The scenario".

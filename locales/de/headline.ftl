@@ -86,6 +86,7 @@ headline-service-majority =
        *[false] Der Dienst hat seine Mehrheit verloren ({ $count } von { $total } Mitgliedern), deshalb ist kein Failover möglich.
     }
 names-store-phrases = der Store|den Store|dem Store
+names-client = Client
 names-service-phrases = der Dienst|den Dienst|dem Dienst|der Lease-Dienst|den Lease-Dienst|dem Lease-Dienst|der Lease-Dienst (S1)|den Lease-Dienst (S1)|der Controller|den Controller|dem Controller|der Controller (S1)|den Controller (S1)
 headline-leader-crashed =
     { $database ->

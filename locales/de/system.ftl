@@ -353,6 +353,7 @@ common-works-billing = { $at } macht den externen Aufruf für { $item }.
 common-report-app_sent = Die App sendet Anfrage { $n0 } an N{ $n1 } (Versuch { $n2 }).
 common-report-app_unrouted = Die App hat keinen Knoten für Anfrage { $n0 }.
 common-report-app_arrived = N{ $n1 } erhält Anfrage { $n0 } von der App.
+common-report-app_ignored = Die Antwort von N{ $n1 } auf Anfrage { $n0 } wird verworfen, weil die App nicht mehr darauf wartet.
 common-report-app_commit_due = Der Commit von Anfrage { $n0 } auf N{ $n1 } ist fällig.
 common-report-app_confirmed = Die App erhält von N{ $n1 } die Bestätigung für Anfrage { $n0 }.
 common-report-app_failed =

@@ -180,6 +180,23 @@ common-reason-not_paused = the node is not paused
 common-reason-members_stay = this algorithm doesn't support membership changes
 common-reason-all_on_one_side = all nodes would be on the same side of the partition
 common-reason-no_such_message = that message is no longer in flight
+common-reason-not_a_process = this action applies only to a node or a server
+common-reason-not_a_node = only a node can be a member or a leader
+common-reason-no_running_timer = the node has no timer running
+common-reason-no_such_traffic = this scenario sends no such messages
+common-reason-client_down = the client is down
+common-reason-client_cut_off = the client is cut off from the node
+common-reason-setting_is_fixed = that setting can't change during this run
+common-reason-setting_is_unused = the target doesn't use that setting
+common-reason-nothing_to_heal = there is no broken link for it to heal
+common-reason-already_cut = those links are already cut
+common-reason-already_set = that value is already set
+common-reason-no_such_link = there is no link between those two ends
+common-reason-no_disk = that node's disk is not simulated in this algorithm
+common-reason-no_pending_write = the node has no pending disk write
+common-reason-message_stalled = the message is stuck on a stalled connection
+common-reason-discards_duplicates = a TCP connection discards duplicates
+common-reason-too_many_messages = too many messages are in flight
 common-reason-bad_value = that value is out of range
 
 ## Actions. These complete a sentence that starts with "You" or "The scenario".

@@ -91,6 +91,7 @@ headline-service-majority =
 # If a scenario names its store or service, the name replaces these phrases, which are separated by "|". List every form
 # that the catalogs use. Each phrase also matches with a capital first letter.
 names-store-phrases = the store
+names-client = the client
 names-service-phrases = the service|the lease service|the lease service (S1)|the controller|the controller (S1)
 headline-leader-crashed =
     { $database ->

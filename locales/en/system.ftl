@@ -353,6 +353,7 @@ common-works-billing = { $at } makes the external call for { $item }.
 common-report-app_sent = The app sends request { $n0 } to N{ $n1 } (attempt { $n2 }).
 common-report-app_unrouted = The app has no node to send request { $n0 } to.
 common-report-app_arrived = The app's request { $n0 } reaches N{ $n1 }.
+common-report-app_ignored = N{ $n1 }'s response to request { $n0 } is discarded, because the app is no longer waiting for it.
 common-report-app_commit_due = N{ $n1 } is due to commit request { $n0 }.
 common-report-app_confirmed = The app receives N{ $n1 }'s confirmation of request { $n0 }.
 common-report-app_failed =

@@ -337,7 +337,7 @@ pub fn format_field_value(kind: &MessageKind, field: &str, number: u64) -> Strin
 }
 
 /// Why an action had no effect, given its `ActionFailed` event.
-pub fn refusal_reason(sim: &dyn Simulation, event: &Event) -> Reason {
+fn refusal_reason(sim: &dyn Simulation, event: &Event) -> Reason {
     event.cause.and_then(|cause| sim.history().event(cause)?.reason).unwrap_or(Reason("nothing_to_do"))
 }
 

@@ -41,7 +41,7 @@ pub use action_text::{
 };
 pub use builtin_scenarios::{builtin_caption, localized_scenario, title_and_summary};
 pub use client_reads::{describe_stale_read, read_value};
-pub use event_text::{EventLine, Topic, describe_event, format_field_value, loss_id, refusal_reason, role_title};
+pub use event_text::{EventLine, Topic, describe_event, format_field_value, loss_id, role_title};
 pub use fault_tolerance::describe_fault_tolerance;
 pub use formatting::{
     duration_parts, format_bare_range, format_bytes, format_duration, format_exact_range, format_instant, format_list,

@@ -19,9 +19,10 @@ pub fn with_names(sim: &dyn Simulation, text: impl Into<String>) -> String {
     Names::from_sim(sim).apply(text)
 }
 
-/// What takes the store's place in a system: the app, the table of runs or the ledger.
+/// What takes the store's place in a system: the app, the table of runs, the ledger or the script's client.
 fn system_store_name(sim: &dyn Simulation) -> Option<&'static str> {
     let key = match sim.workload().named_job() {
+        _ if sim.is_client_targeted() => return Some(t!("names-client")),
         _ if !sim.has_system() => return None,
         Job::Invoices => "names.invoices",
         Job::Payments => "names.payments",

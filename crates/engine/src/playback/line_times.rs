@@ -57,12 +57,7 @@ impl<'a> Sequence<'a> {
             self.events[earlier].max(used.map_or(0, |used| used.mark.event + 1))
         };
         let event = (0..line).filter(|&earlier| self.times[earlier] == Some(from)).map(first_event).max().unwrap_or(0);
-        let from = Mark { at: from, event };
-        if self.is_caption(line) {
-            sim.facts().shown_transition(kind, nodes, from)
-        } else {
-            sim.facts().awaited_transition(kind, nodes, from)
-        }
+        sim.facts().awaited_transition(kind, nodes, Mark { at: from, event })
     }
 
     fn is_caption(&self, line: usize) -> bool {

@@ -7,7 +7,7 @@ use super::recording::{Recording, UserAction};
 use super::scheduler::{NextStep, Scheduler};
 use crate::scenarios::ScriptLine;
 use crate::sim::facts::Transition;
-use crate::sim::{END_OF_TIME, EventId, EventKind, Fault, Kernel, Micros, ProcessId, Reason, Simulation, Status};
+use crate::sim::{END_OF_TIME, EventId, Fault, Micros, ProcessId, Reason, Simulation, Status};
 
 /// Enough history for the events of one action.
 const HISTORY_CAPACITY: usize = 4_096;
@@ -23,8 +23,6 @@ pub enum NoEffect {
     Crashed(ProcessId),
     /// It restarts a process that is only paused.
     Paused(ProcessId),
-    NothingToHeal,
-    AlreadyCut,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -99,7 +97,7 @@ fn trace(
         let is_over_limit =
             waiting_steps > MAX_WAITING_STEPS || scheduler.steps >= max_steps || is_overloaded(sim.as_ref());
         let Some((at, step)) = next.filter(|_| !is_done && !is_over_limit) else { break };
-        let (first_event, faults_before) = (sim.event_count(), network_faults(sim.kernel()));
+        let first_event = sim.event_count();
         if scheduler.execute(sim.as_mut(), actions, (at, step)).leadership {
             last_change = at;
         }
@@ -107,10 +105,10 @@ fn trace(
         match step {
             NextStep::Script(entry) if pressed_at.is_none() => {
                 sequence.record_action(entry, sim.as_ref(), first_event);
-                outcomes[sequence.actions[entry]] = latest_action(sim.as_ref(), first_event, faults_before);
+                outcomes[sequence.actions[entry]] = latest_action(sim.as_ref(), first_event);
                 actions_left -= 1;
             }
-            NextStep::User => press = latest_action(sim.as_ref(), first_event, faults_before),
+            NextStep::User => press = latest_action(sim.as_ref(), first_event),
             _ => {}
         }
     }
@@ -122,19 +120,13 @@ fn trace(
     Some((ScriptTrace { lines: outcomes, sim, is_cut_short: scheduler.has_scheduled_action(actions) }, press))
 }
 
-/// The numbers of cut links, of cuts between the members of a service, and of rules that drop or delay messages.
-fn network_faults(kernel: &Kernel) -> [usize; 3] {
-    [kernel.network.cut_count as usize, kernel.site_cut_count(), kernel.drop_filters.len() + kernel.delay_filters.len()]
-}
-
 /// The outcome of the action that has just run, and whose events start at `first_event`.
-fn latest_action(sim: &dyn Simulation, first_event: EventId, network_faults_before: [usize; 3]) -> LineOutcome {
+fn latest_action(sim: &dyn Simulation, first_event: EventId) -> LineOutcome {
     let (history, kernel) = (sim.history(), sim.kernel());
     let Some(action) = history.actions.last() else { return LineOutcome::default() };
     let events = || (first_event..sim.event_count()).filter_map(|id| history.event(id));
     let reason = events().find_map(|event| event.reason);
-    let has_failed = events().any(|event| matches!(event.kind, EventKind::ActionFailed));
-    let is_network_unchanged = network_faults(kernel) == network_faults_before;
+    let has_failed = sim.current_action().is_none();
     // A role such as `leader` resolves only among the processes that the action can affect.
     let intended = |status| {
         let target = action.fault.target()?;
@@ -146,12 +138,6 @@ fn latest_action(sim: &dyn Simulation, first_event: EventId, network_faults_befo
         Fault::Resume(..) if has_failed => intended(Status::Down).map(NoEffect::Crashed).or(failure),
         Fault::Restart(_) if has_failed => intended(Status::Paused).map(NoEffect::Paused).or(failure),
         _ if has_failed => failure,
-        Fault::Heal | Fault::HealLink { .. } | Fault::Rejoin(_) if is_network_unchanged => {
-            Some(NoEffect::NothingToHeal)
-        }
-        Fault::CutLink { .. } | Fault::Isolate(_) | Fault::Partition(_) if is_network_unchanged => {
-            Some(NoEffect::AlreadyCut)
-        }
         _ => reason.filter(|reason| UNSUPPORTED.contains(&reason.0)).map(|_| NoEffect::Unsupported),
     };
     LineOutcome { at: Some(action.at), target: action.target, no_effect, ..LineOutcome::default() }

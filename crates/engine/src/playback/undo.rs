@@ -3,7 +3,7 @@
 use super::checkpoints::Checkpoint;
 use super::player::Player;
 use super::recording::UserAction;
-use crate::sim::{Changes, EventKind, Fault, Initiator, Reason, Target};
+use crate::sim::{Changes, Fault, Initiator, Reason, Target};
 
 const MAX_REDO: usize = 200;
 
@@ -141,8 +141,7 @@ impl Player {
     /// rejects a command logs only one event.
     fn rejection_since(&self, first_event: u64, fault: &Fault) -> Option<Reason> {
         let history = self.simulation.history();
-        let not_applied = (first_event..history.end())
-            .any(|id| history.event(id).is_some_and(|event| event.kind == EventKind::ActionFailed));
+        let not_applied = self.simulation.current_action().is_none();
         let reason = history.event(first_event).and_then(|event| event.reason);
         let was_declined = (fault.is_admin_command() || fault.changes_members()) && history.end() == first_event + 1;
         if not_applied { reason.or(Some(Reason("nobody_fits"))) } else { reason.filter(|_| was_declined) }

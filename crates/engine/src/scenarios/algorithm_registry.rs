@@ -9,8 +9,8 @@ use crate::protocols::SHORT_IDS;
 use crate::sim::network::message::{Message, MessageKind};
 use crate::sim::protocol::{Disk, Protocol, ProtocolSettings};
 use crate::sim::{
-    DISABLED_RULES_KEY, DataValue, DisableableRule, DiskConfig, FIRST_STORE_KIND, Field, ProcessId, Routing,
-    STORE_KINDS, Settings, Simulation, Topology, ValidationError, Value, World, WorldConfig,
+    DISABLED_RULES_KEY, DataValue, DisableableRule, DiskConfig, FIRST_STORE_KIND, Fault, Field, ProcessId, Routing,
+    STORE_KINDS, SettingScope, Settings, Simulation, Topology, ValidationError, Value, World, WorldConfig,
 };
 use std::fmt;
 use std::sync::OnceLock;
@@ -381,7 +381,35 @@ fn world_config<P: Protocol>(scenario: &Scenario) -> Result<WorldConfig<P>, Scen
         config.disks.push((process, disk));
     }
     P::Disk::reconcile(&mut config.disks);
+    for fault in scenario.opening_actions() {
+        apply_before_boot(&mut config, fault);
+    }
     Ok(config)
+}
+
+/// Applies a `tune` of one of the protocol's times, because a process sets its first timers as soon as it starts.
+fn apply_before_boot<P: Protocol>(config: &mut WorldConfig<P>, fault: &Fault) {
+    let &Fault::ChangeSetting(scope, key, value) = fault else { return };
+    let field = P::Settings::FIELDS.iter().find(|field| field.key == key);
+    let Some(field) = field.filter(|field| value.is_time() && field.kind.accepts(value)) else { return };
+    let topology = Topology { nodes: config.nodes, servers: config.settings.server_count() };
+    let overrides = &mut config.setting_overrides;
+    match scope {
+        SettingScope::Protocol => {
+            config.settings.set(key, value);
+            overrides.iter_mut().for_each(|(_, settings)| settings.set(key, value));
+        }
+        SettingScope::Node(process)
+            if topology.processes().any(|it| it == process) && P::Settings::is_read_by(field.id, process) =>
+        {
+            let own = overrides.iter().rfind(|(other, _)| *other == process);
+            let mut settings = own.map_or(&config.settings, |(_, settings)| settings).clone();
+            settings.set_for_node(key, value);
+            overrides.retain(|(other, _)| *other != process);
+            overrides.push((process, settings));
+        }
+        _ => {}
+    }
 }
 
 /// Registers `P` as the lazily loaded implementation of algorithm `id`. Its code is linked into the calling wasm chunk.

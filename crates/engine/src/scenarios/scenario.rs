@@ -2,7 +2,7 @@
 
 use super::algorithm_registry::Algorithm;
 use super::figure::{Caption, Figure};
-use super::script::Entry;
+use super::script::{Entry, Trigger};
 use crate::sim::MAX_NODES;
 use crate::sim::{
     AppConfig, ClusterLabels, DISABLED_RULES_KEY, DataValue, DiskConfig, Fault, FencingMode, FieldKind, Job,
@@ -88,6 +88,19 @@ impl Scenario {
     pub fn is_about_logs(&self) -> bool {
         let mut fields = self.initial.iter().flat_map(|initial| &initial.disk);
         fields.any(|(field, _)| field == "log") || self.changes_members()
+    }
+
+    /// The script's actions that run at 0 ms with every seed.
+    pub(super) fn opening_actions(&self) -> Vec<&Fault> {
+        let mut actions = Vec::new();
+        let mut is_at_start = true;
+        for entry in &self.script {
+            is_at_start = entry.trigger == Trigger::At(0, 0) || is_at_start && entry.trigger == Trigger::After(0, 0);
+            if is_at_start {
+                actions.push(&entry.action);
+            }
+        }
+        actions
     }
 
     pub fn changes_members(&self) -> bool {

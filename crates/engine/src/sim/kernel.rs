@@ -20,7 +20,7 @@ use super::system::billing::Billing;
 use super::time::{END_OF_TIME, Micros};
 use super::timers::Timers;
 use super::{
-    ClientHistory, ClusterLabels, DiskConfig, Flight, Members, MessageCounts, NetworkConfig, NodeSet, Note,
+    ClientHistory, ClusterLabels, DiskConfig, Flight, Job, Members, MessageCounts, NetworkConfig, NodeSet, Note,
     PauseConfig, ProcessId, STORE_KINDS, ShortText, Status, Store, StoreMessage, Topology, WalPosition, WorkloadConfig,
 };
 use std::collections::VecDeque;
@@ -90,6 +90,8 @@ pub(crate) struct Kernel {
     pub drop_filters: Vec<DropFilter>,
     pub delay_filters: Vec<DelayFilter>,
     pub clients: ClientHistory,
+    /// The nodes that the script's client can't reach. `None` until an action names that client.
+    pub(super) client_cuts: Option<NodeSet>,
     pub changes: Changes,
     pub disruption: Disruption,
     pub workload: WorkloadConfig,
@@ -151,6 +153,7 @@ impl Kernel {
             drop_filters: Vec::new(),
             delay_filters: Vec::new(),
             clients: ClientHistory::default(),
+            client_cuts: None,
             changes: Changes::default(),
             disruption: Disruption::default(),
             workload: WorkloadConfig::default(),
@@ -230,6 +233,7 @@ impl Kernel {
         self.delay_filters.clear();
         self.free_flights.clear();
         self.clients.reset();
+        self.client_cuts = None;
         self.database_writes.clear();
         self.billing = Billing::default();
         self.changes = Changes::default();
@@ -264,6 +268,11 @@ impl Kernel {
     /// Whether a node's application runs, even if the agent that takes part in elections is frozen.
     pub fn is_working(&self, slot: usize) -> bool {
         self.statuses[slot] == Status::Up || self.runtimes[slot].is_agent_frozen
+    }
+
+    /// Whether neither a workload nor an app uses the store's place in the network.
+    pub(super) fn is_store_unused(&self) -> bool {
+        self.workload.job == Job::None && self.app.is_none()
     }
 
     pub fn has_terms(&self) -> bool {

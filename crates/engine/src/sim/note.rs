@@ -137,6 +137,7 @@ notes! {
     AppSent { request: u64, node: ProcessId, attempt: u64 } = "app_sent" [request, number(node), attempt];
     AppUnrouted { request: u64 } = "app_unrouted" [request, 0, 0];
     AppArrived { request: u64, node: ProcessId } = "app_arrived" [request, number(node), 0];
+    AppIgnored { request: u64, node: ProcessId } = "app_ignored" [request, number(node), 0];
     AppCommitDue { request: u64, node: ProcessId } = "app_commit_due" [request, number(node), 0];
     AppConfirmed { request: u64, node: ProcessId } = "app_confirmed" [request, number(node), 0];
     AppFailed { request: u64, node: ProcessId, is_definite: bool } = "app_failed" [request, number(node), is_definite.into()];

@@ -151,6 +151,21 @@ pub trait ProtocolSettings: Settings {
         Transport::Datagram
     }
 
+    /// Whether a process learns at once that a peer has crashed, whatever its messages' transport.
+    fn notices_crashes(&self) -> bool {
+        false
+    }
+
+    /// Whether `process` ever calls `Effects::persist`.
+    fn writes_to_disk(&self, _process: ProcessId) -> bool {
+        true
+    }
+
+    /// Whether the setting `id` means anything on `process`. Some belong only to the nodes, or only to the service.
+    fn is_read_by(_id: &str, _process: ProcessId) -> bool {
+        true
+    }
+
     /// Receives the scenario's IDs before the run starts. See `Protocol::COMPARES_IDS`.
     fn use_ids(&mut self, _ids: &NodeIds) {}
 
@@ -239,8 +254,11 @@ pub trait Protocol: Inspect + Clone + Eq + Hash + Debug + 'static {
     /// Called when a disk write is durable. A node may count its own vote or acknowledgment only from then on.
     fn on_persisted(&mut self, _write_id: WriteId, _fx: &mut Effects<'_, Self>) {}
 
-    /// Called when a `Transport::Connection` to a peer comes up or breaks.
+    /// Called when a `Transport::Connection` to a peer comes up or breaks. See also `notices_crashes`.
     fn on_link_change(&mut self, _peer: ProcessId, _change: LinkChange, _fx: &mut Effects<'_, Self>) {}
+
+    /// Called if the user changes the failure detection timeout at 0 ms, just after `on_start` has used the old one.
+    fn on_first_timeout_changed(&mut self, _fx: &mut Effects<'_, Self>) {}
 
     /// Handles a command from an operator or the store. The default ignores it.
     fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Effects<'_, Self>) {

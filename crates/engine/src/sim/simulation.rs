@@ -68,6 +68,8 @@ pub trait Simulation: std::any::Any + HasKernel {
 
     /// Whether a leader's heartbeats travel on connections, which retransmit lost packets.
     fn uses_connections(&self) -> bool;
+    /// Whether a crash closes connections that the process's peers watch.
+    fn notices_crashes(&self) -> bool;
 
     /// Whether the algorithm is a user's script.
     fn is_custom(&self) -> bool;

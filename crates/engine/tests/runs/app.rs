@@ -135,6 +135,21 @@ fn random_faults_never_contradict_what_the_app_was_told() {
 }
 
 #[test]
+fn a_lossy_network_never_makes_the_app_misjudge_a_request() {
+    for (seed, cluster) in (1..=15).zip(SAFE_CLUSTERS.iter().cycle()) {
+        let script = "{ at: 3s, tune: { network.loss: 15%, network.duplicate: 10%, network.tail_chance: 10% } }, \
+            { at: [5s, 9s], drop: { to: app, every: true } }, { after: [1ms, 2s], heal: true }, \
+            { at: [9s, 12s], delay: { from: app, every: true, by: 350ms } }, { at: [4s, 12s], crash: leader }";
+        let mut player = play(&format!("{cluster}\nseed: {seed}"), "timeout: 400ms", script, 0);
+        while player.now() < 16 * SECOND {
+            player.advance(ms(130));
+            assert!(outages(&player).is_sorted_by_key(|outage| outage.period.from), "{cluster} {seed}");
+        }
+        assert_eq!(count(&player, RequestFate::Lost), 0, "{cluster} {seed}");
+    }
+}
+
+#[test]
 fn rewinding_restores_the_app() {
     let mut player = play(KAFKA, "", "{ at: 5s, crash: leader }", 20);
     let before = (requests(&player), outages(&player));

@@ -1,5 +1,7 @@
 //! Tests of whole runs: built-in scenarios, scripts, playback, experiments and the search.
 
+mod action_effects;
+mod action_matrix;
 mod app;
 mod bounded_seek;
 mod builtin_scenarios;

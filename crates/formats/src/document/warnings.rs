@@ -7,7 +7,6 @@ use super::parse::parse_document_with;
 use super::scenario::action_parser::ActionContext;
 use super::scenario::choices::{ChoiceDocuments, expand_choices, find_choices};
 use super::scenario::initial_state::path_as_written;
-use super::scenario::script::line_entries;
 use super::scenario::targets::{find_target, processes_of};
 use super::scenario::{line_at_path, scenario_from_json, until_field};
 use super::story_warnings::{StoryPlanner, button_warnings, label_warnings, outcome_warnings, script_warnings};
@@ -17,10 +16,8 @@ use crate::initial_logs::log_matching_warnings;
 use crate::syntax::parser::{Json, Value};
 use conclave_engine::playback::headless::run;
 use conclave_engine::playback::{Recording, Scheduler};
-use conclave_engine::scenarios::{Entry, Scenario, ScriptLine, StageLayer, Trigger, parse_target, process_key};
-use conclave_engine::sim::{
-    Fault, Job, MINUTE, MessageSelector, Micros, ProcessId, SECOND, SettingScope, Target, field_by_id,
-};
+use conclave_engine::scenarios::{Scenario, StageLayer, parse_target, process_key};
+use conclave_engine::sim::{MINUTE, Micros, SECOND, Target};
 use conclave_text::{Words, printable, t};
 
 /// Parses a scenario file, and returns it with any warnings.
@@ -123,14 +120,13 @@ fn warnings_for_run(recording: &Recording, json: &Json) -> Vec<DocumentError> {
     let known = scenario.config_warning().map(|warning| Words::for_algorithm(scenario.algorithm.id()).warning(warning));
     let no_leader = |duration| t!("error-no-leader-elected", time = duration_to_string(duration));
     let warning = known.or_else(|| leaderless_duration(recording).map(no_leader));
-    let warnings = warning.map(settings_warning).into_iter().chain(late_timeout(recording, json));
+    let warnings = warning.map(settings_warning).into_iter();
     let empty_figure = json.member("figure").filter(|figure| figure.json.value == Value::Null);
     let empty_figure = empty_figure.map(|figure| DocumentError::at_line(figure.line, t!("error-figure-empty")));
     warnings
         .chain(misleading_names(json, scenario))
         .chain(impossible_logs(json, scenario))
         .chain(misleading_partitions(json, scenario))
-        .chain(faults_outside_the_network(json, scenario))
         .chain(script_warnings(recording, json))
         .chain(unused_values_layer(json, scenario))
         .chain(unused_app_name(json, scenario))
@@ -164,17 +160,6 @@ fn impossible_logs(json: &Json, scenario: &Scenario) -> Vec<DocumentError> {
         DocumentError { line: line_at_path(json, &path), path, message, code: None }
     };
     log_matching_warnings(scenario).into_iter().map(warning).collect()
-}
-
-/// Warns if an action changes an election timeout at 0 ms, which is too late for the first election.
-fn late_timeout(recording: &Recording, json: &Json) -> Option<DocumentError> {
-    let timeout = field_by_id(recording.scenario.algorithm.fields(), "election_timeout")?.key;
-    let sets_timeout = |fault: &Fault| matches!(*fault, Fault::ChangeSetting(SettingScope::Protocol | SettingScope::Node(_), key, _) if key == timeout);
-    let in_script =
-        recording.scenario.script.iter().any(|entry| entry.trigger == Trigger::At(0, 0) && sets_timeout(&entry.action));
-    let by_user = recording.actions.iter().any(|action| action.at == 0 && sets_timeout(&action.fault));
-    let field = in_script.then_some("script").or(by_user.then_some("interventions"))?;
-    Some(DocumentError::at_line(line_at_path(json, field), t!("error-timeout-misses-first-election")))
 }
 
 /// Simulates the scenario and returns how long it ran if it hit the time or step limit without ever electing a leader.
@@ -222,45 +207,6 @@ fn misleading_partitions(json: &Json, scenario: &Scenario) -> Vec<DocumentError>
         })
     };
     entries.iter().enumerate().filter_map(warning).collect()
-}
-
-/// Warns about an action on the app's messages, which the network doesn't carry one by one, or on the links of the
-/// `values` layer's client, which has none.
-fn faults_outside_the_network(json: &Json, scenario: &Scenario) -> Vec<DocumentError> {
-    let has_client = scenario.shows_values() && scenario.app.is_none() && scenario.workload.job == Job::None;
-    let warning = |(entry, line): (&Located<'_>, ScriptLine<'_>)| {
-        let ScriptLine::Action(Entry { action, .. }) = line else { return None };
-        let message = match action {
-            _ if scenario.app.is_some() && selects_app_messages(action) => {
-                t!("error-app-has-no-messages", action = action.id())
-            }
-            _ if has_client && is_aimed_at_app(action) => t!("error-client-has-no-links").into(),
-            _ => return None,
-        };
-        Some(DocumentError { line: entry.json.line, path: entry.path.clone(), message, code: None })
-    };
-    line_entries(&Located::root(json), scenario).iter().zip(scenario.script_lines()).filter_map(warning).collect()
-}
-
-/// The app and the client take the store's place.
-const APP: Target = Target::Process(ProcessId::Store);
-
-fn selects_app_messages(action: &Fault) -> bool {
-    let (Fault::Drop(selector) | Fault::Duplicate(selector) | Fault::Delay(selector, _)) = *action else {
-        return false;
-    };
-    let (MessageSelector::Matching { from, to, .. } | MessageSelector::All { from, to, .. }) = selector else {
-        return false;
-    };
-    [from, to].contains(&Some(APP))
-}
-
-fn is_aimed_at_app(action: &Fault) -> bool {
-    match action {
-        Fault::Partition(groups) => groups.iter().flatten().any(|&target| target == APP),
-        Fault::CutLink { from, to, .. } => [*from, *to].contains(&APP),
-        action => action.target() == Some(APP),
-    }
 }
 
 fn group_members(group: &Json) -> &[Json] {

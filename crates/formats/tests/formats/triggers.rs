@@ -41,7 +41,7 @@ fn is_synchronizing(sim: &dyn Simulation) -> bool {
 }
 
 #[test]
-fn a_caption_waits_for_zab_to_synchronize_empty_logs_but_an_action_keeps_its_time() {
+fn captions_and_actions_wait_for_zab_to_synchronize_empty_logs() {
     let restart = [START, "wait: 1s, crash: 1", "wait: 1s, restart: 1"];
     for trigger in ["when: caught up", "when: caught up, node: 1"] {
         let caption = format!("{trigger}, caption: '{{node}}'");
@@ -51,8 +51,9 @@ fn a_caption_waits_for_zab_to_synchronize_empty_logs_but_an_action_keeps_its_tim
         assert!(!state_at(&recording, cues[1].at, is_synchronizing));
 
         let text = figure("zab", &[&restart[..], &[&format!("{trigger}, crash: 2")]].concat());
-        assert_warns(&text, &["N1 is still synchronizing", "wait: 0s"]);
-        assert!(state_at(&source(&text).recordings[0], cues[1].at - 1, |sim| sim.node(ProcessId::Node(2)).is_down()));
+        let is_down = |sim: &dyn Simulation| sim.node(ProcessId::Node(2)).is_down();
+        let acted = &source(&text).recordings[0];
+        assert!(!state_at(acted, cues[1].at - 1, is_down) && state_at(acted, cues[1].at, is_down));
     }
 }
 

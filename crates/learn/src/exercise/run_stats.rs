@@ -3,7 +3,7 @@
 use super::allowance::is_fault;
 use super::disruptions::Disruptions;
 use conclave_engine::sim::facts::LeaderChanges;
-use conclave_engine::sim::{EventId, EventKind, Micros, Simulation};
+use conclave_engine::sim::{EventId, Micros, Simulation};
 
 #[derive(Clone, Debug, Default)]
 pub struct RunStats {
@@ -25,8 +25,7 @@ impl RunStats {
     pub(crate) fn update(&mut self, simulation: &dyn Simulation) {
         let history = simulation.history();
         let caused_events = history.end() > self.next_event + 1;
-        let mut new_events = (self.next_event..history.end()).filter_map(|id| history.event(id));
-        let was_rejected = new_events.any(|event| event.kind == EventKind::ActionFailed);
+        let was_rejected = simulation.current_action().is_none();
         self.next_event = history.end();
         self.process_actions(simulation, was_rejected, caused_events);
         self.disruptions.observe_step(simulation);

@@ -120,7 +120,7 @@ impl Teller<'_> {
             _ if self.failover.countdown.was_shortest => t!("failover-means-shortest").into(),
             Means::Leaderless(_) => t!("failover-means-first-timeout").into(),
             Means::Timeout(_) if let Some(own) = self.words.find("failover.timeout") => own.into(),
-            Means::Timeout(_) => t!("failover-means-timeout", has_connection = self.sim.uses_connections()),
+            Means::Timeout(_) => t!("failover-means-timeout", has_connection = self.sim.notices_crashes()),
             Means::ConnectionClosed(peer) => t!("failover-means-connection", peer),
             Means::Message(peer) => t!("failover-means-message", peer),
             Means::Rival(rival) => t!("failover-means-yielded", rival),

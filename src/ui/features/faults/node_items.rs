@@ -39,7 +39,7 @@ pub(super) fn node_items(session: Session, process: ProcessId, omitted: &[Button
     let is_follower = process.is_node() && !is_leader;
     let has_agent = process.is_node() && session.with_sim(|sim| sim.replication().is_some());
     // Elsewhere, nothing tells a dead machine from a crashed process.
-    let has_connections = has_agent || session.with_sim(|sim| sim.uses_connections() || sim.facts().app().is_some());
+    let has_connections = has_agent || session.with_sim(|sim| sim.notices_crashes() || sim.facts().app().is_some());
     let is_offered = |&action: &ButtonAction| {
         let is_hidden = omitted.contains(&action)
             || action == FREEZE_AGENT && !has_agent

@@ -248,9 +248,7 @@ impl<'a> Wait<'a> {
         let has_crashed = matches!(action_of(fault), Some(Fault::Crash(_) | Fault::Wipe(_)));
         let (silence, cost, suffices) = match effect {
             // A crash closes a connection at once.
-            Effect::Stopped if has_crashed && sim.uses_connections() => {
-                (Silence::Stopped(process), self.length(), true)
-            }
+            Effect::Stopped if has_crashed && sim.notices_crashes() => (Silence::Stopped(process), self.length(), true),
             Effect::Stopped => (Silence::Stopped(process), overlap, until - began.at >= timeout),
             Effect::Cut | Effect::Backoff => (Silence::Cut, overlap, until - began.at >= timeout),
             Effect::Resent => (Silence::Retransmitted, overlap.min(delay), delay >= timeout),

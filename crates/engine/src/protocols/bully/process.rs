@@ -7,7 +7,7 @@ use super::rule_switches::Switch;
 use super::settings::BullySettings;
 use super::zen_discovery::Discovery;
 use crate::sim::cluster::term_and_role::{Role, RoleState};
-use crate::sim::protocol::{Protocol, Timer, WriteId};
+use crate::sim::protocol::{LinkChange, Protocol, Timer, WriteId};
 use crate::sim::{AdminCommand, Effects, Micros, NodeSet, ProcessId, Reason, Rule};
 
 pub(super) type Fx<'a> = Effects<'a, Bully>;
@@ -185,6 +185,12 @@ impl Protocol for Bully {
             }
             fx.because(rule(1));
             self.start_election(fx);
+        }
+    }
+
+    fn on_link_change(&mut self, peer: ProcessId, change: LinkChange, fx: &mut Fx<'_>) {
+        if change == LinkChange::Down && fx.settings.zen_discovery && !self.is_standby_mode {
+            self.on_connection_closed(peer, fx);
         }
     }
 

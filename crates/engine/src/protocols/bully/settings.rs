@@ -138,6 +138,10 @@ impl Settings for BullySettings {
 }
 
 impl ProtocolSettings for BullySettings {
+    fn notices_crashes(&self) -> bool {
+        self.zen_discovery && !self.standby
+    }
+
     fn election_requirements(&self) -> ElectionRequirements {
         ElectionRequirements { waits_for_disk: false, ..ElectionRequirements::new(self.answer_timeout) }
     }

@@ -48,6 +48,19 @@ impl Bully {
         fx.send(from, BullyMessage::PingReply { attempt, coordinator, version });
     }
 
+    /// Gives up on a peer at once, without waiting for its pings to time out.
+    pub(super) fn on_connection_closed(&mut self, peer: ProcessId, fx: &mut Fx<'_>) {
+        fx.because(rule(11));
+        self.responders.set(peer, false);
+        self.discovery.joiners.remove(&peer);
+        self.discovery.reported.retain(|&other, &mut coordinator| other != peer && coordinator != peer);
+        if self.coordinator() == Some(peer) || self.state == (State::Waiting { highest: peer }) {
+            self.start_election(fx);
+        } else if self.state == State::Coordinator && !self.has_quorum(fx) {
+            self.check_quorum(fx);
+        }
+    }
+
     pub(super) fn on_ping_reply(
         &mut self,
         from: ProcessId,

@@ -3,7 +3,7 @@
 use super::rule_switches::Switches;
 use crate::settings_table;
 use crate::sim::protocol::{ElectionRequirements, ProtocolSettings};
-use crate::sim::{DisableableRule, HOUR, MILLISECOND, Micros, Routing, SECOND, Settings};
+use crate::sim::{DisableableRule, HOUR, MILLISECOND, Micros, ProcessId, Routing, SECOND, Settings};
 use std::ops::RangeInclusive;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -154,6 +154,16 @@ impl Settings for KafkaSettings {
 }
 
 impl ProtocolSettings for KafkaSettings {
+    fn is_read_by(id: &str, process: ProcessId) -> bool {
+        match id {
+            "session_timeout" | "unclean" | "preferred" | "balance_every" | "through_zookeeper" | "elr" => {
+                !process.is_node()
+            }
+            "lag_time" | "fetch_wait" | "acks_all" | "checkpoint_interval" | "controlled_shutdown" => process.is_node(),
+            _ => true,
+        }
+    }
+
     fn app_routing(&self) -> Option<Routing> {
         Some(Routing::Metadata)
     }

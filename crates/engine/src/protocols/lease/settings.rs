@@ -307,6 +307,16 @@ impl Settings for LeaseSettings {
 }
 
 impl ProtocolSettings for LeaseSettings {
+    fn writes_to_disk(&self, process: ProcessId) -> bool {
+        !process.is_node()
+    }
+
+    fn is_read_by(id: &str, process: ProcessId) -> bool {
+        let is_shared = matches!(id, "lock_delay" | "service_ends_leases" | "compare_wal");
+        let sets_key_lifetime = matches!(id, "lease_duration" | "ttl" | "session_ttl" | "loop_wait" | "retry_timeout");
+        process.is_node() || is_shared || sets_key_lifetime
+    }
+
     fn app_routing(&self) -> Option<Routing> {
         self.tracks_replicas().then_some(Routing::Proxy)
     }

@@ -190,6 +190,13 @@ impl Protocol for Raft {
         }
     }
 
+    fn on_first_timeout_changed(&mut self, fx: &mut Fx<'_>) {
+        if matches!(self.role, Role::Follower { .. }) {
+            self.next_leader_check = 0;
+            self.start_first_election_timer(fx);
+        }
+    }
+
     fn on_admin_command(&mut self, command: AdminCommand, fx: &mut Fx<'_>) {
         match command {
             AdminCommand::TimeoutNow => self.on_election_timeout(fx),

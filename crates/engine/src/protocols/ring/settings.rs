@@ -3,7 +3,7 @@
 use super::rule_switches::Switches;
 use crate::settings_table;
 use crate::sim::protocol::{ElectionRequirements, ProtocolSettings};
-use crate::sim::{DisableableRule, HOUR, MILLISECOND, Micros, NodeIds, SECOND, Settings};
+use crate::sim::{DisableableRule, HOUR, MILLISECOND, Micros, NodeIds, ProcessId, SECOND, Settings};
 use std::ops::RangeInclusive;
 
 /// The direction in which messages travel around the ring.
@@ -84,6 +84,10 @@ impl Settings for RingSettings {
 }
 
 impl ProtocolSettings for RingSettings {
+    fn writes_to_disk(&self, _process: ProcessId) -> bool {
+        false
+    }
+
     fn election_requirements(&self) -> ElectionRequirements {
         ElectionRequirements { waits_for_disk: false, ..ElectionRequirements::new(self.ack_timeout) }
     }

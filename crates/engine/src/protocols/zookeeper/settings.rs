@@ -121,6 +121,16 @@ impl Settings for RecipeSettings {
 }
 
 impl ProtocolSettings for RecipeSettings {
+    fn writes_to_disk(&self, process: ProcessId) -> bool {
+        !process.is_node()
+    }
+
+    fn is_read_by(id: &str, process: ProcessId) -> bool {
+        let is_for_servers =
+            matches!(id, "tick_time" | "sync_limit" | "outage" | "min_session_timeout" | "max_session_timeout");
+        is_for_servers != process.is_node()
+    }
+
     fn election_requirements(&self) -> ElectionRequirements {
         let connect_timeout = self.negotiate_timeout(self.session_timeout) / Micros::from(ENSEMBLE_SIZE);
         ElectionRequirements::new(connect_timeout.min(self.sync_timeout()))

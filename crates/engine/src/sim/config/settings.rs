@@ -16,6 +16,13 @@ pub enum Value {
 }
 
 impl Value {
+    /// Whether this is a duration, or a range of durations.
+    pub(crate) fn is_time(self) -> bool {
+        matches!(self, Value::Duration(_) | Value::Range(..))
+    }
+}
+
+impl Value {
     /// The value of a key that a group of settings doesn't have. As a mask of disabled rules, it is empty.
     pub const UNSET: Value = Value::Count(0);
 }

@@ -14,13 +14,14 @@ pub enum TransitionKind {
     Detected,
     /// A node wins a vote. In Zab, it must still synchronize its followers before it leads.
     VoteWon,
-    /// A node begins to follow the leader with an identical log.
+    /// A node begins to follow the leader with an identical log. In Zab, it has also finished synchronizing.
     CaughtUp,
     /// A running leader gives up its role.
     StepsDown,
-    /// The controller adds a broker to the in-sync replicas, or removes it.
+    /// The controller adds a broker to the in-sync replicas, or removes it. With an app, the leader also knows of it.
     IsrChanged,
-    /// A node acknowledges a client's write. In single-decree Paxos, it learns the chosen value.
+    /// A node acknowledges a client's write, or its confirmation reaches the app. In single-decree Paxos, a node learns
+    /// the chosen value.
     Committed,
     /// A process handles a message of this kind.
     Received(u8),
@@ -96,18 +97,14 @@ impl<'a> Facts<'a> {
     /// The transition that ends a wait which began at `from`: the last one of `nodes` once each has had one,
     /// or a decisive one if `nodes` is empty.
     pub fn awaited_transition(self, kind: TransitionKind, nodes: NodeSet, from: Mark) -> Option<Transition> {
-        end_of_wait(self.transitions(), kind, nodes, from)
-    }
-
-    /// Like `awaited_transition`, for a caption. A Zab follower can have the leader's log before it has finished
-    /// synchronizing. A picture with an app also shows that the app hears of a commit, and the leader of a new ISR, a
-    /// little later. Captions wait for all three, whereas stored runs rely on actions not doing so.
-    pub fn shown_transition(self, kind: TransitionKind, nodes: NodeSet, from: Mark) -> Option<Transition> {
-        let tracker = self.kernel.facts.transitions.as_ref()?;
-        let waits_for_app =
-            matches!(kind, TransitionKind::Committed | TransitionKind::IsrChanged) && self.app().is_some();
-        let list = if kind == TransitionKind::CaughtUp || waits_for_app { &tracker.shown } else { &tracker.latest };
-        end_of_wait(list, kind, nodes, from)
+        let mut missing = nodes;
+        let mut matching = self.transitions().iter().copied().filter(|it| it.kind == kind && it.mark >= from);
+        matching.find(|it| {
+            if it.process.is_node() {
+                missing.set(it.process, false);
+            }
+            if nodes.is_empty() { it.is_decisive } else { missing.is_empty() }
+        })
     }
 
     /// Whether `detected` has had to judge the loss of a leader that was neither stopped nor cut off.
@@ -124,30 +121,11 @@ impl<'a> Facts<'a> {
     }
 }
 
-fn end_of_wait(transitions: &[Transition], kind: TransitionKind, nodes: NodeSet, from: Mark) -> Option<Transition> {
-    let mut missing = nodes;
-    let mut matching = transitions.iter().copied().filter(|it| it.kind == kind && it.mark >= from);
-    matching.find(|it| {
-        if it.process.is_node() {
-            missing.set(it.process, false);
-        }
-        if nodes.is_empty() { it.is_decisive } else { missing.is_empty() }
-    })
-}
-
 /// The ISR as the appointed leader sees it. `None` if that leader isn't running as one.
 fn leaders_isr(sim: &dyn Simulation) -> Option<NodeSet> {
     let leader = sim.facts().leader_on_record().filter(|&leader| sim.facts().running_leaders().contains(leader))?;
     let CommitRule::InSync { isr, .. } = sim.write_path(leader)?.rule else { return None };
     Some(isr)
-}
-
-/// Adds `new` in place of the previous transition of its kind and process.
-fn replace_latest(transitions: &mut Vec<Transition>, new: Transition) {
-    if !transitions.contains(&new) {
-        transitions.retain(|&old| Transition { mark: new.mark, ..old } != new);
-        transitions.push(new);
-    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -161,10 +139,6 @@ pub(in crate::sim) struct TransitionTracker {
     proposing: NodeSet,
     /// The nodes that have the leader's log, or know the chosen value.
     caught_up: NodeSet,
-    /// The nodes in `caught_up` that also serve clients.
-    synchronized: NodeSet,
-    /// The transitions for which a caption waits longer than an action.
-    shown: Vec<Transition>,
     isr: NodeSet,
     /// The brokers that have joined or left `isr` without the leader knowing yet.
     isr_news: NodeSet,
@@ -195,14 +169,10 @@ impl TransitionTracker {
         if !sim.elects_leader() {
             return self.update_single_decree(sim, process);
         }
-        if let Some(id) = facts.step.acknowledged {
-            // A database commits the app's write in one of the app's steps.
+        if let Some(id) = facts.step.acknowledged.filter(|&id| !sim.facts().is_app_attempt(id)) {
+            // A database can commit a write in one of the app's steps.
             let request = sim.clients().request(id).filter(|_| !process.is_node());
-            let process = request.map_or(process, |it| it.process);
-            self.add(TransitionKind::Committed, process, now, true);
-            if !sim.facts().is_app_attempt(id) {
-                self.show(TransitionKind::Committed, process, now);
-            }
+            self.add(TransitionKind::Committed, request.map_or(process, |it| it.process), now, true);
         }
         let is_chosen = self.detector.awaits_winner()
             && sim.members().voters.len() > 1
@@ -219,12 +189,13 @@ impl TransitionTracker {
         self.update_app(sim);
     }
 
+    /// Adds a transition in place of the previous one of its kind and process.
     fn add(&mut self, kind: TransitionKind, process: ProcessId, mark: Mark, is_decisive: bool) {
-        replace_latest(&mut self.latest, Transition { kind, process, mark, is_decisive });
-    }
-
-    fn show(&mut self, kind: TransitionKind, process: ProcessId, mark: Mark) {
-        replace_latest(&mut self.shown, Transition { kind, process, mark, is_decisive: true });
+        let new = Transition { kind, process, mark, is_decisive };
+        if !self.latest.contains(&new) {
+            self.latest.retain(|&old| Transition { mark, ..old } != new);
+            self.latest.push(new);
+        }
     }
 
     fn update_app(&mut self, sim: &dyn Simulation) {
@@ -233,7 +204,7 @@ impl TransitionTracker {
         let before = std::mem::replace(&mut self.app_outages, count);
         let process = count.node.unwrap_or(ProcessId::Store);
         if count.confirmations > before.confirmations {
-            self.show(TransitionKind::Committed, process, Mark::now(sim));
+            self.add(TransitionKind::Committed, process, Mark::now(sim), true);
         }
         if count.begun > before.begun {
             self.add(TransitionKind::AppStalled, process, Mark::now(sim), true);
@@ -274,35 +245,28 @@ impl TransitionTracker {
         let before = std::mem::replace(&mut self.isr, isr);
         // Creating the partition isn't a change.
         if sim.facts().has_had_leader() {
-            for broker in ((isr | before) - (isr & before)).nodes() {
-                self.add(TransitionKind::IsrChanged, broker, Mark::now(sim), true);
-                self.isr_news.insert(broker);
-            }
+            self.isr_news = self.isr_news | ((isr | before) - (isr & before));
         }
         for broker in self.isr_news.nodes() {
-            if leaders_isr(sim).is_none_or(|known| known.contains(broker) == isr.contains(broker)) {
+            // The app's writes depend on the ISR that the leader knows.
+            let awaits_leader = sim.facts().app().is_some()
+                && leaders_isr(sim).is_some_and(|known| known.contains(broker) != isr.contains(broker));
+            if !awaits_leader {
                 self.isr_news.set(broker, false);
-                self.show(TransitionKind::IsrChanged, broker, Mark::now(sim));
+                self.add(TransitionKind::IsrChanged, broker, Mark::now(sim), true);
             }
         }
     }
 
     fn update_followers(&mut self, sim: &dyn Simulation) {
         let before = std::mem::take(&mut self.caught_up);
-        let synchronized_before = std::mem::take(&mut self.synchronized);
         let Some(leader) = self.chosen.or(sim.leader()) else { return };
         let members = sim.members();
         let followers = (sim.node(leader).connected_nodes() & (members.voters | members.learners)) - leader.into();
-        self.caught_up = followers & up_to_date_nodes(sim, leader);
+        let is_serving = |&node: &ProcessId| sim.inspect(node).proposed_leader.is_none();
+        self.caught_up = (followers & up_to_date_nodes(sim, leader)).nodes().filter(is_serving).collect();
         for follower in (self.caught_up - before).nodes() {
             self.add(TransitionKind::CaughtUp, follower, Mark::now(sim), self.caught_up == followers);
-        }
-        let is_serving = |&node: &ProcessId| sim.inspect(node).proposed_leader.is_none();
-        self.synchronized = self.caught_up.nodes().filter(is_serving).collect();
-        for process in (self.synchronized - synchronized_before).nodes() {
-            let is_decisive = self.synchronized == followers;
-            let new = Transition { kind: TransitionKind::CaughtUp, process, mark: Mark::now(sim), is_decisive };
-            replace_latest(&mut self.shown, new);
         }
     }
 }

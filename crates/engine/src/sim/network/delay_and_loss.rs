@@ -273,6 +273,25 @@ impl Network {
         (link.plan_delivery(&self.config, via, now), link.sent)
     }
 
+    /// Draws whether a link loses one message, for the app, which schedules its own.
+    pub(in crate::sim) fn loses_message(&mut self, from: ProcessId, to: ProcessId) -> bool {
+        let loss = self.loss_rate(from, to);
+        self.is_cut(from, to) || self.link_mut(from, to).rng.bernoulli(loss)
+    }
+
+    /// Draws the latency of such a message, if it meets a latency spike.
+    pub(in crate::sim) fn latency_spike(&mut self, from: ProcessId, to: ProcessId) -> Option<Micros> {
+        let NetworkConfig { tail_probability, tail_latency: (low, high), .. } = self.config;
+        let rng = &mut self.link_mut(from, to).rng;
+        rng.bernoulli(tail_probability).then(|| rng.between(low, high))
+    }
+
+    /// Draws whether such a message arrives twice.
+    pub(in crate::sim) fn duplicates_message(&mut self, from: ProcessId, to: ProcessId) -> bool {
+        let probability = self.config.duplicate;
+        self.link_mut(from, to).rng.bernoulli(probability)
+    }
+
     /// Picks the arrival time of the next message on a connection, preserving FIFO order.
     pub(crate) fn reserve_arrival(&mut self, from: ProcessId, to: ProcessId, now: Micros) -> Micros {
         let config = self.config;

@@ -228,7 +228,7 @@ impl Kernel {
     }
 
     /// The extra delay that injected faults add to a message: the longest of the matching delay filters, or 0.
-    pub(super) fn injected_delay(&self, message: &MessageRef) -> Micros {
+    pub(in crate::sim) fn injected_delay(&self, message: &MessageRef) -> Micros {
         self.delay_filter_for(message).map_or(0, |filter| filter.delay)
     }
 
@@ -239,6 +239,15 @@ impl Kernel {
 
     fn drop_filter_for(&self, message: &MessageRef) -> Option<usize> {
         self.drop_filters.iter().position(|filter| self.matches(message, filter.kind, filter.from, filter.to))
+    }
+
+    /// Whether a filter drops `message`. A filter for a single message is then used up.
+    pub(in crate::sim) fn take_drop_filter(&mut self, message: &MessageRef) -> bool {
+        let Some(index) = self.drop_filter_for(message) else { return false };
+        if self.drop_filters[index].once {
+            self.drop_filters.remove(index);
+        }
+        true
     }
 
     /// The filter that drops every message of this `kind` on a link. Without a kind, any such filter counts.

@@ -12,6 +12,11 @@ impl dyn Simulation {
         &self.kernel().clients
     }
 
+    /// Whether an action has named the client of the script's requests, which then takes the store's place.
+    pub fn is_client_targeted(&self) -> bool {
+        self.kernel().client_cuts.is_some() && self.kernel().is_store_unused()
+    }
+
     /// The shared resource that leaders write to, with its ledger of recent writes.
     pub fn store(&self) -> &Store {
         &self.kernel().store

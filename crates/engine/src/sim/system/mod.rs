@@ -10,7 +10,7 @@ pub(super) mod app;
 pub(super) mod billing;
 
 use super::facts::AppFacts;
-use super::{Kernel, ProcessId, RequestId, Response, ShortText, Simulation, StoreMessage};
+use super::{Kernel, MessageSelector, Micros, ProcessId, RequestId, Response, ShortText, Simulation, StoreMessage};
 use app::outages::OutageCount;
 use std::sync::OnceLock;
 
@@ -31,10 +31,21 @@ pub(super) trait Host {
     fn respond(&mut self, node: ProcessId, id: RequestId, response: Response);
 }
 
+/// What an action does to the app's messages in flight.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum MessageChange {
+    Drop,
+    Duplicate,
+    Delay(Micros),
+    Deliver,
+}
+
 #[derive(Debug)]
 pub(super) struct Hooks {
     pub after_step: fn(&mut dyn Host),
     pub run_task: fn(&mut dyn Host, u32),
+    /// Returns whether it changed any message.
+    pub change_messages: fn(&mut dyn Host, MessageSelector, MessageChange) -> bool,
     pub keep_felt_losses: fn(&dyn Simulation, &mut Vec<RequestId>),
     pub count_outages: fn(&dyn Simulation) -> OutageCount,
     pub query_runs: fn(&mut Kernel, ProcessId, StoreMessage) -> Option<StoreMessage>,
@@ -51,6 +62,7 @@ pub fn register_system() {
             billing::record_payments(host.kernel_mut());
         },
         run_task: app::run_task,
+        change_messages: app::change_messages,
         keep_felt_losses: |sim, lost| sim.facts().app().into_iter().for_each(|app| app.keep_felt_losses(lost)),
         count_outages: |sim| sim.facts().app().map(AppFacts::count_outages).unwrap_or_default(),
         query_runs: billing::query_runs,

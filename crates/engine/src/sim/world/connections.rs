@@ -53,6 +53,21 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Tells `peer` that the connections of `me` have closed, because it has crashed.
+    pub(super) fn notify_of_crash(&mut self, me: ProcessId, peer: ProcessId) {
+        if me == peer || !self.settings[self.kernel.topology.slot(peer)].notices_crashes() {
+            return self.notify_peer(me, peer, LinkChange::Down);
+        }
+        if self.kernel.runtimes[self.kernel.topology.slot(me)].is_powered_off {
+            return;
+        }
+        // A late heartbeat must not bring the crashed process back.
+        for index in self.kernel.flights_on_link(me, peer, FlightState::InFlight) {
+            self.kernel.network.hold_until(me, peer, self.kernel.flights[index as usize].arrives_at);
+        }
+        self.kernel.send_link_change(me, peer, false);
+    }
+
     /// Tells `peer` that `me` has started or is down, after the messages that are already on their way. A machine without
     /// power tells it nothing.
     pub(super) fn notify_peer(&mut self, me: ProcessId, peer: ProcessId, change: LinkChange) {

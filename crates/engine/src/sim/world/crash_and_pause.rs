@@ -28,7 +28,7 @@ impl<P: Protocol> World<P> {
         self.kernel.statuses[slot] = Status::Up;
         self.kernel.changes.role_states = true;
         self.kernel.changes.leadership = true;
-        if incarnation == 1 && now == 0 {
+        if incarnation == 1 && now == 0 && self.kernel.current_action().is_none() {
             self.kernel.begin_action(process, EventKind::Started { incarnation });
         } else {
             self.kernel.record(process, EventKind::Started { incarnation });
@@ -82,7 +82,7 @@ impl<P: Protocol> World<P> {
         self.set_status(slot, Status::Down);
         for peer in self.kernel.topology.processes() {
             self.discard_messages(process, peer, true);
-            self.notify_peer(process, peer, LinkChange::Down);
+            self.notify_of_crash(process, peer);
         }
         self.kernel.clients.record_crash(process);
         self.detect_lost_writes(process, None);

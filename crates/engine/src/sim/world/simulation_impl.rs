@@ -102,6 +102,10 @@ impl<P: Protocol> Simulation for World<P> {
         self.settings[0].transport(ProcessId::Node(1), peer) == Transport::Connection
     }
 
+    fn notices_crashes(&self) -> bool {
+        self.uses_connections() || self.settings[0].notices_crashes()
+    }
+
     fn is_custom(&self) -> bool {
         self.settings[0].script_names().is_some()
     }

@@ -80,6 +80,26 @@ fn followers_notice_at_once_that_their_master_has_restarted() {
     assert_eq!(followed(run.assert_no_violations(), 5), ["5"; 5]);
 }
 
+/// `MasterFaultDetection` and `NodesFaultDetection` treat a closed connection as a failure (`handleTransportDisconnect`).
+#[test]
+fn killed_master_is_replaced_after_one_round_of_pings() {
+    let failover_s = |fault: &str, at_ms: u64| {
+        let run = elasticsearch(3, "quorum: 2", &format!("{{ at: {at_ms}ms, {fault}: leader }}"), 150);
+        (run.assert_no_violations().number("leaders.1.from_us") - at_ms * MILLISECOND) / SECOND
+    };
+    // Some of these times find a heartbeat in flight.
+    for at_ms in (20_000..20_060).step_by(3) {
+        assert_eq!(failover_s("crash", at_ms), 3, "{at_ms}");
+    }
+    assert!(failover_s("power_off", 20_000) >= 90 && failover_s("pause", 20_000) >= 90);
+}
+
+#[test]
+fn master_steps_down_as_soon_as_crashes_leave_it_without_a_quorum() {
+    let run = elasticsearch(3, "quorum: 2", "{ at: 20s, crash: 1 }, { at: 30s, crash: 2 }", 60);
+    assert_eq!(run.number("leaders.0.until_us") / SECOND, 30);
+}
+
 #[test]
 fn cluster_agrees_on_one_master_after_random_faults() {
     for seed in 1..=30 {

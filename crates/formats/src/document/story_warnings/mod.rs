@@ -20,12 +20,10 @@ use super::scenario::first_leader::process_name;
 use super::scenario::script::line_entries;
 use super::scenario::until_field;
 use super::{aliases, duration_to_string};
-use crate::replay::player_at;
 use crate::setup::has_only_leader_writes;
 use crate::syntax::parser::Json;
 use conclave_engine::playback::{LineOutcome, NoEffect, Recording, ScriptTrace, step_budget};
 use conclave_engine::scenarios::{Scenario, ScriptLine, Trigger};
-use conclave_engine::sim::facts::{Transition, TransitionKind};
 use conclave_engine::sim::{Fault, MILLISECOND, Micros, Target};
 use conclave_text::{Words, t};
 
@@ -149,7 +147,6 @@ impl Checker<'_> {
                 (ScriptLine::Action(entry), Some(at)) => {
                     no_effect_message(&entry.action, self.trace.lines[index], &self.recording.scenario)
                         .or_else(|| self.runs_before_caption(index, at))
-                        .or_else(|| self.runs_before_sync(index, at))
                 }
                 (ScriptLine::Caption(caption), Some(at)) => self
                     .replaced(index, at)
@@ -233,18 +230,6 @@ impl Checker<'_> {
         Some(t!("error-action-before-caption", time, other, caption_time = format_time(caption_at), cause))
     }
 
-    /// A story's action that waits for `caught up` may come while the picture still shows a Zab follower joining.
-    fn runs_before_sync(&self, index: usize, at: Micros) -> Option<String> {
-        let Transition { kind, process, mark, .. } = self.trace.lines[index].transition?;
-        if kind != TransitionKind::CaughtUp || !self.recording.scenario.is_narrated() {
-            return None;
-        }
-        let mut player = player_at(self.recording, mark.at.saturating_sub(1)).ok()?;
-        player.advance_until(1, &|sim| sim.event_count() > mark.event);
-        player.sim().inspect(process).proposed_leader?;
-        Some(t!("error-action-before-sync", time = format_time(at), node = self.name(process)))
-    }
-
     /// Says what the `after` of the action `index` counts from.
     fn explain_after(&self, index: usize) -> String {
         let previous = self.previous_action(index);
@@ -271,8 +256,6 @@ fn no_effect_message(fault: &Fault, outcome: LineOutcome, scenario: &Scenario) -
         NoEffect::Unsupported => t!("error-cause-unsupported").into(),
         NoEffect::Crashed(process) => t!("error-cause-crashed", node = process_name(process, scenario)),
         NoEffect::Paused(process) => t!("error-cause-paused", node = process_name(process, scenario)),
-        NoEffect::NothingToHeal => t!("error-cause-nothing-to-heal").into(),
-        NoEffect::AlreadyCut => t!("error-cause-already-cut").into(),
     };
     Some(t!("error-action-no-effect", action = action_name(fault), time = format_time(outcome.at?), cause))
 }

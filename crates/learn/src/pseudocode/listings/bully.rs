@@ -39,7 +39,7 @@ const LINES: &[Line] = &[
         .routine_unless(|s| s.has_leader_changed()),
     line("as the primary:").requires(STANDBY),
     line("  send heartbeats to all at a fixed interval").when(&[Sent("heartbeat")]).routine(),
-    line("on start, or when heartbeats stop:").requires(ELECTS).when(&[
+    line("on start, or when heartbeats stop:").requires(ELECTS).wordings(&[(ZEN, "on start, or when heartbeats stop or the coordinator's connection closes:")]).when(&[
         If(started_election),
         Not(&Received(CLAIMS)),
         Not(&Timer(RETRIES)),

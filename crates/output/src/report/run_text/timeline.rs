@@ -16,9 +16,7 @@ use conclave_engine::sim::{
 };
 use conclave_text::messages::captions::quote;
 use conclave_text::messages::store_writes::{describe_corruption, describe_outcome};
-use conclave_text::{
-    Names, Topic, Words, describe_action, describe_event, format_node_set, refusal_reason, with_names,
-};
+use conclave_text::{Names, Topic, Words, describe_action, describe_event, format_node_set, with_names};
 use std::collections::VecDeque;
 
 #[derive(Default)]
@@ -43,7 +41,8 @@ struct PendingAction {
     event: EventId,
     at: Micros,
     /// The action's name in a scenario file, such as `partition`.
-    name: &'static str,
+    /// The line for an action that the simulator refused.
+    refusal: Option<String>,
     is_request: bool,
     target: ProcessId,
     text: String,
@@ -89,16 +88,7 @@ impl Timeline {
             match event.kind {
                 // The request's own line says the same.
                 EventKind::ClientRequest { .. } if is_result => {}
-                EventKind::ActionFailed if is_result => {
-                    let target = if event.process == ProcessId::Store {
-                        String::new()
-                    } else {
-                        format!(" on {}", event.process)
-                    };
-                    let reason = words.name("reason", refusal_reason(simulation, event).0);
-                    let text = format!("The \"{}\" action had no effect{target}: {reason}.", action.name);
-                    return self.lines.push(event.at, &with_names(simulation, text));
-                }
+                EventKind::ActionFailed if is_result => return self.push_action(&action, false),
                 _ => self.push_action(&action, is_result),
             }
         }
@@ -131,10 +121,16 @@ impl Timeline {
                     "nothing_to_do" => "the target doesn't support it or has nothing to do".to_owned(),
                     id => words.name("reason", id),
                 });
+                let target =
+                    if event.process == ProcessId::Store { String::new() } else { format!(" on {}", event.process) };
+                let refusal = event.reason.filter(|_| simulation.current_action().is_none()).map(|reason| {
+                    let reason = words.name("reason", reason.0);
+                    with_names(simulation, format!("The \"{name}\" action had no effect{target}: {reason}."))
+                });
                 self.action = Some(PendingAction {
                     event: event.id,
                     at: event.at,
-                    name,
+                    refusal,
                     is_request,
                     target: action
                         .filter(|one| one.fault.changes_members())
@@ -167,6 +163,9 @@ impl Timeline {
     }
 
     fn push_action(&mut self, action: &PendingAction, has_result: bool) {
+        if let Some(refusal) = &action.refusal {
+            return self.lines.push(action.at, refusal);
+        }
         if let Some(reason) = action.ignored_because.as_ref().filter(|_| !has_result) {
             return self
                 .lines

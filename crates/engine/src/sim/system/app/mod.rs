@@ -5,15 +5,17 @@ pub(crate) mod outages;
 mod proxy;
 mod router;
 mod server;
+mod transit;
 
-use super::{Host, MAX_SYSTEM_ITEMS};
+use super::{Host, MAX_SYSTEM_ITEMS, MessageChange};
 use crate::sim::event_queue::QueueItem;
-use crate::sim::{EventKind, Kernel, Micros, Note, ProcessId, RequestId, ShortText};
+use crate::sim::{EventKind, Kernel, MessageSelector, Micros, Note, ProcessId, RequestId, ShortText};
 use config::{AppConfig, Routing};
 use outages::Outages;
 use proxy::Proxy;
 use router::{Router, is_powered_off};
 use server::Waiting;
+use transit::{Packet, is_blocked};
 
 #[derive(Clone, Debug)]
 pub(crate) struct App {
@@ -47,8 +49,17 @@ pub(crate) struct RequestState {
     pub finished_at: Option<Micros>,
     /// The attempt whose confirmation has arrived or is on its way.
     pub confirmed: Option<RequestId>,
+    /// Whether a node has read one of its attempts.
+    has_arrived: bool,
     /// Whether a broker recognized one of its retries.
     pub was_recognized: bool,
+}
+
+impl RequestState {
+    /// Whether a node may have the write already, from an earlier attempt or a duplicate.
+    fn is_repeat(&self) -> bool {
+        self.attempts > 1 || self.has_arrived
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -74,10 +85,12 @@ enum Task {
     CheckNode(ProcessId),
     /// The check of a silent node times out.
     FinishCheck(ProcessId),
+    /// A request reaches its node, or a response reaches the app.
+    Deliver(Packet),
+    /// A node that has resumed reads a request.
     Arrive(Attempt),
     /// A synchronous standby's acknowledgment reaches the primary.
     Commit(Waiting),
-    Receive(Attempt, Answer),
     TimeOut(Attempt),
 }
 
@@ -117,9 +130,16 @@ pub(super) fn run_task(host: &mut dyn Host, ticket: u32) {
         Some(Task::CheckHealth) => app.check_health(host.kernel_mut()),
         Some(Task::CheckNode(node)) => app.check_node(host.kernel_mut(), node),
         Some(Task::FinishCheck(node)) => app.finish_check(host.kernel_mut(), node),
-        Some(Task::Arrive(attempt)) => app.arrive(host, attempt),
+        Some(Task::Arrive(attempt) | Task::Deliver(Packet { attempt, answer: None, .. })) => app.arrive(host, attempt),
         Some(Task::Commit(waiting)) => app.commit(host, waiting),
-        Some(Task::Receive(attempt, answer)) => app.receive(host, attempt, answer),
+        Some(Task::Deliver(packet @ Packet { attempt, answer: Some(answer), .. })) => {
+            if app.is_awaited(attempt) && host.kernel_mut().is_up(ProcessId::Store) {
+                app.receive(host, attempt, answer);
+            } else {
+                begin_step(host.kernel_mut(), Note::AppIgnored { request: attempt.request, node: attempt.node });
+                app.lose_packet(packet);
+            }
+        }
         Some(Task::TimeOut(attempt)) => {
             begin_step(host.kernel_mut(), Note::AppTimedOut { request: attempt.request, node: attempt.node });
             app.outages.timeouts.record(Some(attempt.node));
@@ -128,6 +148,12 @@ pub(super) fn run_task(host: &mut dyn Host, ticket: u32) {
         }
         None => {}
     });
+}
+
+pub(super) fn change_messages(host: &mut dyn Host, selector: MessageSelector, change: MessageChange) -> bool {
+    let mut has_changed = false;
+    with_app(host, |app, host| has_changed = app.change_packets(host.kernel_mut(), selector, change));
+    has_changed
 }
 
 fn with_app(host: &mut dyn Host, act: impl FnOnce(&mut App, &mut dyn Host)) {
@@ -173,6 +199,11 @@ impl App {
     /// The position in `tasks` of a task that is still scheduled.
     pub(in crate::sim) fn find_task(&self, ticket: u32) -> Option<usize> {
         self.tasks.binary_search_by_key(&ticket, |&(ticket, _)| ticket).ok()
+    }
+
+    /// Whether the app is still waiting for the response to `attempt`.
+    fn is_awaited(&self, attempt: Attempt) -> bool {
+        self.find_task(attempt.timeout).is_some()
     }
 
     fn schedule(&mut self, kernel: &mut Kernel, delay: Micros, task: Task) {
@@ -237,14 +268,14 @@ impl App {
         };
         begin_step(kernel, Note::AppSent { request, node, attempt: self.state_mut(request).attempts.into() });
         let deadline = self.expires_at(request).min(kernel.now + self.config.timeout);
-        let is_lost = kernel.network.drops_everything(ProcessId::Store, node);
+        let is_lost = is_blocked(kernel, ProcessId::Store, node);
         let is_unconnected = self.proxy.waits && (is_lost || is_powered_off(kernel, node));
         let attempt =
             Attempt { request, node, sent_at: kernel.now, deadline, is_unconnected, timeout: self.tickets + 1 };
         self.schedule(kernel, deadline - kernel.now, Task::TimeOut(attempt));
         if !is_lost && !is_unconnected {
             let delay = delay(kernel, ProcessId::Store, node);
-            self.schedule(kernel, delay, Task::Arrive(attempt));
+            self.transmit(kernel, attempt, None, delay);
         }
     }
 
@@ -252,7 +283,7 @@ impl App {
         let Attempt { request, node, .. } = attempt;
         let kernel = host.kernel_mut();
         self.cancel(attempt.timeout);
-        let Answer::Confirmed(_) = answer else {
+        let Answer::Confirmed(id) = answer else {
             begin_step(kernel, Note::AppFailed { request, node, is_definite: !matches!(answer, Answer::Unknown) });
             if matches!(answer, Answer::Refused { .. }) {
                 self.outages.refusals.record(Some(node));
@@ -260,6 +291,7 @@ impl App {
             return self.fail(host, attempt, answer);
         };
         begin_step(kernel, Note::AppConfirmed { request, node });
+        self.state_mut(request).confirmed = Some(id);
         self.state_mut(request).finished_at = Some(kernel.now);
         let unanswered =
             self.tasks.iter().filter_map(|(_, task)| if let Task::TimeOut(it) = task { Some(it) } else { None });

@@ -1,6 +1,7 @@
 //! Where the app sends its requests.
 
 use super::config::Routing;
+use super::transit::is_blocked;
 use crate::sim::{Kernel, Micros, NodeSet, ProcessId};
 
 #[derive(Clone, Debug)]
@@ -18,7 +19,7 @@ pub(crate) struct Router {
 
 /// The app takes the store's place in the network.
 pub(super) fn reaches(kernel: &Kernel, node: ProcessId) -> bool {
-    !kernel.network.drops_everything(ProcessId::Store, node) && !kernel.network.drops_everything(node, ProcessId::Store)
+    !is_blocked(kernel, ProcessId::Store, node) && !is_blocked(kernel, node, ProcessId::Store)
 }
 
 /// Whether a node's machine neither accepts nor refuses the app's connections.

@@ -34,7 +34,7 @@ impl App {
                 host.respond(node, id, Response::Rejected(Reason("not_the_leader")));
             }
             self.await_response(Waiting { attempt, id, database_write });
-        } else if self.config.is_idempotent && self.state_mut(request).attempts > 1 {
+        } else if self.config.is_idempotent && self.state_mut(request).is_repeat() {
             let (id, is_known) = host.submit_again(node, value_of(request));
             self.state_mut(request).was_recognized |= is_known;
             self.await_response(Waiting { attempt, id, database_write: None });
@@ -45,6 +45,7 @@ impl App {
     }
 
     fn await_response(&mut self, waiting: Waiting) {
+        self.state_mut(waiting.attempt.request).has_arrived = true;
         self.submitted.push((waiting.id, waiting.attempt.request as usize));
         self.waiting.push(waiting);
     }
@@ -78,7 +79,7 @@ impl App {
             Some(RequestOutcome::Written { .. }) => Answer::Confirmed(id),
             Some(RequestOutcome::Rejected) => Answer::Refused { hint: sim.node(attempt.node).known_leader() },
             Some(RequestOutcome::Pending) => {
-                let is_awaited = self.find_task(attempt.timeout).is_some();
+                let is_awaited = self.is_awaited(attempt);
                 let database = databases.iter().find(|one| one.node == attempt.node && database_write.is_some());
                 match database {
                     Some(database) if !is_awaited || !database.is_writable => {
@@ -104,28 +105,22 @@ impl App {
     }
 
     pub(super) fn commit(&mut self, host: &mut dyn Host, waiting: Waiting) {
-        let Attempt { request, node, timeout, .. } = waiting.attempt;
+        let Attempt { request, node, .. } = waiting.attempt;
         begin_step(host.kernel_mut(), Note::AppCommitDue { request, node });
         let sim = host.sim();
         let is_pending = sim.clients().request(waiting.id).is_some_and(|one| one.outcome == RequestOutcome::Pending);
         let can_commit = databases(sim).iter().any(|one| one.node == node && one.acknowledges_writes);
-        let is_awaited = self.find_task(timeout).is_some();
+        let is_awaited = self.is_awaited(waiting.attempt);
         if let Some(index) = waiting.database_write.filter(|_| is_pending && can_commit && is_awaited) {
             host.respond(node, waiting.id, Response::Written { index });
         }
         self.waiting.push(waiting);
     }
 
-    /// Sends a response, unless it would be lost or come too late.
     fn answer(&mut self, kernel: &mut Kernel, attempt: Attempt, answer: Answer) {
         let delay = delay(kernel, attempt.node, ProcessId::Store);
-        let is_in_time = kernel.now + delay < attempt.deadline;
-        let has_power = !is_powered_off(kernel, attempt.node);
-        if is_in_time && has_power && !kernel.network.drops_everything(attempt.node, ProcessId::Store) {
-            if let Answer::Confirmed(id) = answer {
-                self.state_mut(attempt.request).confirmed = Some(id);
-            }
-            self.schedule(kernel, delay, Task::Receive(attempt, answer));
+        if !is_powered_off(kernel, attempt.node) {
+            self.transmit(kernel, attempt, Some(answer), delay);
         }
     }
 }

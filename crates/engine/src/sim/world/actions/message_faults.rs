@@ -1,15 +1,13 @@
 //! Drops, duplicates, delays or immediately delivers messages in flight.
 
 use super::ActionResult;
+use super::refusals::{DISCARDS_DUPLICATES, MESSAGE_STALLED, NO_SUCH_MESSAGE, TOO_MANY_MESSAGES, require};
 use crate::sim::journal::Effect;
 use crate::sim::network::in_flight::{DelayFilter, DropFilter};
 use crate::sim::protocol::{Protocol, Transport};
+use crate::sim::system::MessageChange;
 use crate::sim::world::World;
-use crate::sim::{
-    CompactSort, END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Reason, Simulation,
-};
-
-const NO_SUCH_MESSAGE: Reason = Reason("no_such_message");
+use crate::sim::{CompactSort, END_OF_TIME, Flight, FlightState, LossReason, MessageSelector, Micros, Simulation};
 
 /// Duplication stops once this many messages are in flight, because repeating it would exhaust memory.
 const MAX_FLIGHTS_FOR_DUPLICATION: usize = 50_000;
@@ -29,19 +27,43 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    pub(super) fn with_messages(&mut self, selector: MessageSelector, action: impl Fn(&mut Self, u32)) -> ActionResult {
+    /// Changes the selected messages of the app, which has no flights. Returns whether there were any.
+    fn change_app_messages(&mut self, selector: MessageSelector, change: MessageChange) -> bool {
+        self.kernel.system.is_some_and(|system| (system.change_messages)(self, selector, change))
+    }
+
+    /// Checks that one of the selected `flights` is on its way, and so can be moved.
+    fn check_moving(&self, flights: &[u32]) -> ActionResult {
+        require(!flights.is_empty(), NO_SUCH_MESSAGE)?;
+        require(
+            flights.iter().any(|&index| self.kernel.flights[index as usize].state == FlightState::InFlight),
+            MESSAGE_STALLED,
+        )
+    }
+
+    pub(super) fn deliver_messages(&mut self, selector: MessageSelector) -> ActionResult {
         let flights = self.select_flights(selector);
-        if flights.is_empty() {
-            return Err(NO_SUCH_MESSAGE);
+        if !self.change_app_messages(selector, MessageChange::Deliver) {
+            self.check_moving(&flights)?;
         }
         for index in flights {
-            action(self, index);
+            self.move_arrival(index, self.kernel.now);
         }
         Ok(())
     }
 
+    pub(super) fn duplicate_messages(&mut self, selector: MessageSelector) -> ActionResult {
+        let has_app_messages = self.change_app_messages(selector, MessageChange::Duplicate);
+        let mut result = require(has_app_messages, NO_SUCH_MESSAGE);
+        for index in self.select_flights(selector) {
+            result = result.or(self.duplicate(index));
+        }
+        result
+    }
+
     pub(super) fn drop_messages(&mut self, selector: MessageSelector) -> ActionResult {
         let flights = self.select_flights(selector);
+        let mut has_dropped = self.change_app_messages(selector, MessageChange::Drop);
         let action = self.kernel.current_action();
         for &index in &flights {
             let flight = self.kernel.flights[index as usize];
@@ -51,30 +73,33 @@ impl<P: Protocol> World<P> {
                 // The message is stalled on a cut connection, or was already lost along with an earlier one.
                 continue;
             }
+            has_dropped = true;
             self.kernel.note_loss(&message);
             self.kernel.journal_drop(flight, action.clone(), matches!(selector, MessageSelector::All { .. }));
             self.lose_flight(index, message.from, LossReason::Dropped);
             self.reset_connection_after(&flight);
         }
         match selector {
-            MessageSelector::One(_) if flights.is_empty() => return Err(NO_SUCH_MESSAGE),
-            MessageSelector::Matching { kind, from, to } if flights.is_empty() => {
-                self.kernel.drop_filters.push(DropFilter { kind, from, to, once: true, action });
-            }
             MessageSelector::All { kind, from, to } => {
                 self.kernel.drop_filters.push(DropFilter { kind, from, to, once: false, action })
             }
-            _ => {}
+            _ if has_dropped => {}
+            _ if !flights.is_empty() => return Err(MESSAGE_STALLED),
+            MessageSelector::One(_) => return Err(NO_SUCH_MESSAGE),
+            MessageSelector::Matching { kind, from, to } => {
+                self.kernel.drop_filters.push(DropFilter { kind, from, to, once: true, action });
+            }
         }
         Ok(())
     }
 
     pub(super) fn delay_messages(&mut self, selector: MessageSelector, delay: Micros) -> ActionResult {
         let flights = self.select_flights(selector);
+        let has_app_messages = self.change_app_messages(selector, MessageChange::Delay(delay));
         if let MessageSelector::All { kind, from, to } = selector {
             self.kernel.delay_filters.push(DelayFilter { kind, from, to, delay, action: self.kernel.current_action() });
-        } else if flights.is_empty() {
-            return Err(NO_SUCH_MESSAGE);
+        } else if !has_app_messages {
+            self.check_moving(&flights)?;
         }
         self.postpone(flights, delay);
         Ok(())
@@ -117,13 +142,10 @@ impl<P: Protocol> World<P> {
         self.reset_connection(from, to);
     }
 
-    pub(super) fn duplicate(&mut self, index: u32) {
+    fn duplicate(&mut self, index: u32) -> ActionResult {
         let flight = self.kernel.flights[index as usize];
-        // A connection discards duplicates.
-        let can_duplicate = flight.transport == Transport::Datagram && flight.state == FlightState::InFlight;
-        if !can_duplicate || self.kernel.flights.len() >= MAX_FLIGHTS_FOR_DUPLICATION {
-            return;
-        }
+        require(flight.transport == Transport::Datagram, DISCARDS_DUPLICATES)?;
+        require(self.kernel.flights.len() < MAX_FLIGHTS_FOR_DUPLICATION, TOO_MANY_MESSAGES)?;
         // Store payloads and protocol payloads are stored separately.
         let store_message = self.kernel.store_payloads.get(index as usize).copied().flatten();
         let payload = self.payloads.get(index as usize).cloned().flatten();
@@ -134,9 +156,10 @@ impl<P: Protocol> World<P> {
             self.put_payload(copy, payload);
         }
         self.kernel.changes.network = true;
+        Ok(())
     }
 
-    pub(super) fn move_arrival(&mut self, index: u32, at: Micros) {
+    fn move_arrival(&mut self, index: u32, at: Micros) {
         let flight = self.kernel.flights[index as usize];
         if flight.state != FlightState::InFlight {
             return;

@@ -1,7 +1,9 @@
 //! Applies each kind of `Fault` to the world.
 
+mod client;
 mod message_faults;
 mod partitions;
+mod refusals;
 mod regions;
 mod service_members;
 mod settings;
@@ -13,15 +15,11 @@ use crate::sim::{
     Action, AdminCommand, EventKind, Fault, Initiator, InvariantChecker, MembershipChange, NodeSet, ProcessId, Reason,
     Request, RequestId, ShortText, Simulation, Status, Target,
 };
+use refusals::{
+    ALREADY_CUT, ALREADY_DOWN, ALREADY_SET, ALREADY_UP, FIXED_MEMBERSHIP, NO_PENDING_WRITE, NO_SUCH_TARGET, NO_TIMER,
+    NOT_A_PROCESS, NOT_PAUSED, NOT_RUNNING, NOTHING_TO_HEAL, is_declined, require,
+};
 use std::sync::Arc;
-
-const NO_SUCH_TARGET: Reason = Reason("nobody_fits");
-const ALREADY_DOWN: Reason = Reason("already_down");
-const ALREADY_UP: Reason = Reason("already_up");
-const NOT_RUNNING: Reason = Reason("not_running");
-const NOT_PAUSED: Reason = Reason("not_paused");
-const NO_TIMER: Reason = Reason("nothing_to_do");
-const FIXED_MEMBERSHIP: Reason = Reason("members_stay");
 
 type ActionResult = Result<(), Reason>;
 
@@ -43,15 +41,14 @@ impl<P: Protocol> World<P> {
         }
         self.kernel.begin_action(resolved.unwrap_or(ProcessId::Store), EventKind::Action { index });
         self.checker.before_action(fault);
-        if let Err(reason) = self.execute_action(fault, resolved) {
-            self.kernel.record(resolved.unwrap_or(ProcessId::Store), EventKind::ActionFailed);
+        if let Err(reason) = self.try_action(fault, resolved) {
+            if !is_declined(reason) {
+                self.kernel.record(resolved.unwrap_or(ProcessId::Store), EventKind::ActionFailed);
+            }
             self.kernel.ignore(reason);
             self.kernel.facts.journal.action = None;
         } else if !fault.is_client_request() {
             self.kernel.last_fault_at = self.kernel.now;
-            if self.has_placed_server() {
-                self.update_service_members(fault);
-            }
         }
         self.update_databases();
         if self.checks_enabled {
@@ -59,7 +56,41 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Applies an action, also to the service's members and the client, and checks that a cut or a repair has changed a link.
+    fn try_action(&mut self, fault: &Fault, resolved: Option<ProcessId>) -> ActionResult {
+        let faults_before = self.network_fault_counts();
+        let groups_before = self.kernel.network.groups.clone();
+        self.execute_action(fault, resolved)?;
+        if self.has_placed_server() && !fault.is_client_request() {
+            self.update_service_members(fault);
+        }
+        self.update_client_links(fault);
+        let has_changed_network = self.network_fault_counts() != faults_before;
+        match fault {
+            Fault::Heal | Fault::HealLink { .. } | Fault::Rejoin(_) => require(has_changed_network, NOTHING_TO_HEAL),
+            // After some links have healed, a partition can regroup the sides that remain.
+            Fault::Partition(_) if !groups_before.is_empty() && groups_before != self.kernel.network.groups => Ok(()),
+            Fault::CutLink { .. } | Fault::Isolate(_) | Fault::Partition(_) => {
+                require(has_changed_network, ALREADY_CUT)
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// The numbers of cut links, of cuts between the service's members, of the client's cuts and of message filters.
+    fn network_fault_counts(&self) -> [usize; 4] {
+        let kernel = &self.kernel;
+        let filters = kernel.drop_filters.len() + kernel.delay_filters.len();
+        [
+            kernel.network.cut_count as usize,
+            kernel.site_cut_count(),
+            kernel.client_cuts.unwrap_or_default().len(),
+            filters,
+        ]
+    }
+
     fn execute_action(&mut self, fault: &Fault, resolved: Option<ProcessId>) -> ActionResult {
+        self.check_target(fault)?;
         // For a restart, resume or rejoin, the role was resolved among the stopped or isolated processes.
         let recovery_target = resolved.map(Target::Process).ok_or(NO_SUCH_TARGET);
         if let Some(Target::Region(nodes)) = fault.target()
@@ -107,7 +138,12 @@ impl<P: Protocol> World<P> {
             Fault::Partition(ref groups) => self.partition(groups),
             Fault::Heal => self.heal(),
             Fault::ConfigureLink { from, to, both, config } => {
-                for (from, to) in self.resolve_links(from, to, both)? {
+                let links = self.resolve_links(from, to, both)?;
+                require(
+                    links.iter().any(|&(from, to)| self.kernel.network.link(from, to).overrides != config),
+                    ALREADY_SET,
+                )?;
+                for (from, to) in links {
                     let old = std::mem::replace(&mut self.kernel.network.link_mut(from, to).overrides, config);
                     if old.latency != config.latency {
                         self.kernel.journal_config_change(ConfigKey::LinkLatency(from, to));
@@ -120,11 +156,9 @@ impl<P: Protocol> World<P> {
                 Ok(())
             }
             Fault::Drop(selector) => self.drop_messages(selector),
-            Fault::Duplicate(selector) => self.with_messages(selector, |world, index| world.duplicate(index)),
+            Fault::Duplicate(selector) => self.duplicate_messages(selector),
             Fault::Delay(selector, duration) => self.delay_messages(selector, duration),
-            Fault::Deliver(selector) => {
-                self.with_messages(selector, |world, index| world.move_arrival(index, world.kernel.now))
-            }
+            Fault::Deliver(selector) => self.deliver_messages(selector),
             Fault::Hold(duration) => {
                 self.hold_messages(duration);
                 Ok(())
@@ -138,12 +172,14 @@ impl<P: Protocol> World<P> {
             }
             Fault::Flush(target) => {
                 let slot = self.process_slot(target)?;
+                require(!self.pending_io[slot].writes.is_empty(), NO_PENDING_WRITE)?;
                 self.kernel.flush_disk(slot);
                 Ok(())
             }
             Fault::Drift(target, drift_ppm) => {
                 let slot = self.process_slot(target)?;
                 let process = self.resolve(target)?;
+                require(self.kernel.drift(slot) != drift_ppm, ALREADY_SET)?;
                 self.kernel.set_impaired((process, process), Effect::Drift(self.kernel.drift(slot)), false);
                 self.kernel.set_drift(slot, drift_ppm);
                 self.kernel.set_impaired((process, process), Effect::Drift(self.kernel.drift(slot)), drift_ppm != 0);
@@ -152,6 +188,7 @@ impl<P: Protocol> World<P> {
             }
             Fault::SlowDisk(target, disk) => {
                 let slot = self.process_slot(target)?;
+                require(self.kernel.runtimes[slot].disk != disk, ALREADY_SET)?;
                 self.kernel.runtimes[slot].disk = disk;
                 self.kernel.journal_config_change(ConfigKey::Disk(self.resolve(target)?));
                 self.kernel.changes.slots |= 1 << slot;
@@ -185,7 +222,7 @@ impl<P: Protocol> World<P> {
 
     fn process_slot(&self, target: Target) -> Result<usize, Reason> {
         match self.resolve(target)? {
-            ProcessId::Store => Err(NO_SUCH_TARGET),
+            ProcessId::Store => Err(NOT_A_PROCESS),
             process => Ok(self.kernel.topology.slot(process)),
         }
     }
@@ -260,7 +297,9 @@ impl<P: Protocol> World<P> {
     }
 
     fn send_client_request(&mut self, target: Target, request: Request) -> ActionResult {
+        let reached = self.resolve(target).and_then(|process| self.check_client_reaches(process));
         if let Request::Write(value) = request
+            && reached.is_ok()
             && self.has_writable_databases()
             && let Some(node) =
                 self.kernel.resolve(target).filter(|&it| it.is_node() && self.sim().node(it).is_working())
@@ -268,7 +307,7 @@ impl<P: Protocol> World<P> {
             self.write_to_database(node, value);
             return Ok(());
         }
-        let running = self.process_slot(target).and_then(|slot| match self.kernel.statuses[slot] {
+        let running = reached.and(self.process_slot(target)).and_then(|slot| match self.kernel.statuses[slot] {
             Status::Up => Ok(slot),
             Status::Paused | Status::Down => Err(NOT_RUNNING),
         });

@@ -1,13 +1,12 @@
 //! Network partitions: cuts and heals links, isolates processes and splits the cluster into groups.
 
+use super::ActionResult;
+use super::refusals::{ALL_ON_ONE_SIDE, NO_SUCH_TARGET};
 use super::service_members::side_of;
-use super::{ActionResult, NO_SUCH_TARGET};
 use crate::sim::journal::Effect;
 use crate::sim::protocol::Protocol;
 use crate::sim::world::World;
-use crate::sim::{CompactSort, ProcessId, Reason, Target};
-
-const ALL_ON_ONE_SIDE: Reason = Reason("all_on_one_side");
+use crate::sim::{CompactSort, ProcessId, Target};
 
 impl<P: Protocol> World<P> {
     pub(super) fn set_link_cut(&mut self, from: ProcessId, to: ProcessId, cut: bool) {

@@ -1,6 +1,7 @@
 //! Applies one action to all the nodes or links of a region.
 
-use super::{ActionResult, NO_SUCH_TARGET};
+use super::ActionResult;
+use super::refusals::{ALREADY_DOWN, ALREADY_UP, NO_SUCH_TARGET, require};
 use crate::sim::protocol::Protocol;
 use crate::sim::world::World;
 use crate::sim::{Fault, NodeSet, ProcessId, Reason, Target, links_between};
@@ -17,8 +18,7 @@ impl<P: Protocol> World<P> {
                 Some(Ok(()))
             }
             _ if fault.accepts_regions() => {
-                let has_members = self.kernel.labels.region_with(nodes).is_some_and(|one| !one.members.is_empty());
-                let mut result = if has_members && self.has_placed_server() { Ok(()) } else { Err(NO_SUCH_TARGET) };
+                let mut result = self.check_members_in(fault, nodes);
                 for node in self.processes_in(nodes) {
                     self.kernel.set_rule(None);
                     result = result.or(self.execute_action(&fault.with_target(Target::Process(node)), Some(node)));
@@ -26,6 +26,19 @@ impl<P: Protocol> World<P> {
                 Some(result)
             }
             _ => None,
+        }
+    }
+
+    /// Whether `fault` will stop or start a member of a service that is simulated as one server.
+    fn check_members_in(&self, fault: &Fault, nodes: NodeSet) -> ActionResult {
+        let region = self.kernel.labels.region_with(nodes).filter(|_| self.has_placed_server());
+        let members =
+            region.map(|region| region.members).filter(|members| !members.is_empty()).ok_or(NO_SUCH_TARGET)?;
+        let down = members & self.kernel.member_faults.down;
+        match fault {
+            Fault::Restart(_) | Fault::Resume(..) => require(!down.is_empty(), ALREADY_UP),
+            Fault::Drift(..) | Fault::SlowDisk(..) => Err(NO_SUCH_TARGET),
+            _ => require(down != members, ALREADY_DOWN),
         }
     }
 

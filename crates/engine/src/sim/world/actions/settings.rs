@@ -1,15 +1,14 @@
 //! Changes settings during a run.
 
 use super::ActionResult;
+use super::refusals::{BAD_VALUE, FIXED_SETTING, UNUSED_SETTING, require};
 use crate::sim::journal::{ConfigKey, Effect};
 use crate::sim::protocol::{Protocol, ProtocolSettings};
 use crate::sim::world::World;
 use crate::sim::{
-    AdminCommand, DISABLED_RULES_KEY, Micros, NetworkConfig, PauseConfig, Reason, SettingScope, Settings, Status,
-    StoreConfig, Target, Value, WorkloadConfig,
+    AdminCommand, DISABLED_RULES_KEY, Micros, NetworkConfig, PauseConfig, SettingScope, Settings, Status, StoreConfig,
+    Target, Value, WorkloadConfig,
 };
-
-const BAD_VALUE: Reason = Reason("bad_value");
 
 impl<P: Protocol> World<P> {
     pub(super) fn change_setting(&mut self, scope: SettingScope, key: u8, value: Value) -> ActionResult {
@@ -40,7 +39,7 @@ impl<P: Protocol> World<P> {
                 let mut workload = self.kernel.workload;
                 workload.set(key, value);
                 if !self.kernel.workload.can_become(&workload) || self.kernel.app.is_some() {
-                    return Err(BAD_VALUE);
+                    return Err(FIXED_SETTING);
                 }
                 self.kernel.workload = workload;
                 self.kernel.change_job();
@@ -57,6 +56,7 @@ impl<P: Protocol> World<P> {
             }
             SettingScope::Node(process) => {
                 let slot = self.process_slot(Target::Process(process))?;
+                require(field.is_none_or(|field| P::Settings::is_read_by(field.id, process)), UNUSED_SETTING)?;
                 self.change_process_setting(slot, key, value, P::Settings::set_for_node);
             }
         }
@@ -64,8 +64,9 @@ impl<P: Protocol> World<P> {
     }
 
     fn change_process_setting(&mut self, slot: usize, key: u8, value: Value, set: fn(&mut P::Settings, u8, Value)) {
+        let previous = self.settings[slot].value(key);
         if let (Value::Duration(old) | Value::Range(old, _), Value::Duration(new) | Value::Range(new, _)) =
-            (self.settings[slot].value(key), value)
+            (previous, value)
             && old != new
         {
             let process = self.kernel.topology.process_at(slot);
@@ -75,6 +76,16 @@ impl<P: Protocol> World<P> {
         }
         set(&mut self.settings[slot], key, value);
         self.record_disabled_rules(slot);
+        if self.kernel.now == 0 && value.is_time() {
+            // A script's value has been in force since before the process started, unlike a user's.
+            if self.settings[slot].value(key) == previous {
+                return;
+            }
+            let timeouts = P::failover_rules(&self.settings[slot]).timeout_settings;
+            if P::Settings::FIELDS.iter().any(|field| field.key == key && timeouts.contains(&field.id)) {
+                self.dispatch(slot, P::on_first_timeout_changed);
+            }
+        }
         if self.kernel.statuses[slot] == Status::Up {
             self.dispatch(slot, |instance, fx| instance.on_admin_command(AdminCommand::SettingsChanged, fx));
             self.after_event(slot);
