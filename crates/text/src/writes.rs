@@ -3,13 +3,13 @@
 use crate::formatting::format_node_set;
 use crate::t;
 use conclave_engine::sim::facts::{Missing, Writability};
-use conclave_engine::sim::{CommitRule, ProcessId, Simulation};
+use conclave_engine::sim::{CommitRule, Simulation};
 
 /// Such as "Writes can commit: N1 reaches 4 of 5 voters and needs 3.", with the default names of the nodes. `None` unless
 /// the nodes replicate writes.
 pub fn describe_writability(sim: &dyn Simulation) -> Option<String> {
     let now = sim.facts().writability()?;
-    let is_cut_off = |leader| sim.facts().app().is_some() && sim.network().is_cut(leader, ProcessId::Store);
+    let is_cut_off = |leader| sim.facts().app().is_some_and(|app| !app.reaches(leader));
     let slow = sim.facts().slow_acknowledgers(now);
     let leaders = sim.facts().confirming_leaders();
     Some(match now.leader.filter(|&leader| now.can_commit() && is_cut_off(leader)) {

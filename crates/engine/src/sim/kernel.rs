@@ -91,7 +91,7 @@ pub(crate) struct Kernel {
     pub delay_filters: Vec<DelayFilter>,
     pub clients: ClientHistory,
     /// The nodes that the script's client can't reach. `None` until an action names that client.
-    pub(super) client_cuts: Option<NodeSet>,
+    pub client_cuts: Option<NodeSet>,
     pub changes: Changes,
     pub disruption: Disruption,
     pub workload: WorkloadConfig,

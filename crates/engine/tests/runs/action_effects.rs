@@ -97,7 +97,7 @@ fn only_an_action_that_names_the_client_keeps_it_from_a_node() {
 fn a_time_that_is_tuned_at_0_ms_gives_the_same_run_as_the_setting() {
     for (algorithm, settings) in [
         ("raft", "election_timeout: [2s, 3s], heartbeat: 70ms"),
-        ("etcd", "election_timeout: [3s, 4s]"),
+        ("raft", "heartbeat_timeout: 1s"),
         ("paxos", "window: 2s"),
         ("zab", "tick_time: 700ms"),
         ("bully", "answer: 300ms"),

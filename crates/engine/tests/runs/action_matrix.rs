@@ -2,8 +2,8 @@
 
 use conclave_engine::sim::faults::descriptions::{ACTIONS, FieldRef};
 use conclave_engine::sim::{
-    EventKind, Fault, Initiator, LinkConfig, MessageSelector, Micros, NodeSet, Note, ProcessId, Reason, ResumeOrder,
-    SettingScope, ShortText, Simulation, Target, Value,
+    EventKind, Fault, Initiator, LinkConfig, LossReason, MessageSelector, Micros, NodeSet, Note, ProcessId, Reason,
+    ResumeOrder, SettingScope, ShortText, Simulation, Target, Value,
 };
 use conclave_formats::document::parse_scenario;
 use conclave_test_support::scenario_run::{ms, n};
@@ -54,18 +54,16 @@ impl Cluster {
 
     /// The far end of a link from `target` that carries messages.
     fn partner(&self, target: Target) -> Target {
-        let process = self.sim.resolve(target);
-        let has_leader = process == Some(self.leader) || target.is_region_of(self.leader);
-        let is_node = process.is_none_or(ProcessId::is_node);
-        match target {
-            Target::Region(_) if self.sim.has_service() => {
-                let regions = self.sim.labels().regions.iter().map(|region| Target::Region(region.nodes));
-                regions.into_iter().find(|&other| other != target).unwrap()
-            }
-            _ if self.sim.has_service() && is_node => Target::Process(ProcessId::Server(1)),
-            _ if has_leader => Target::Process(n(self.leader.number() % 3 + 1)),
-            _ => Target::Process(self.leader),
+        if matches!(target, Target::Region(_)) {
+            let mut regions = self.sim.labels().regions.iter().map(|region| Target::Region(region.nodes));
+            return regions.find(|&other| other != target).unwrap();
         }
+        let process = self.sim.resolve(target);
+        let latest_sender = self.sim.history().events().rev().find_map(|event| match event.kind {
+            EventKind::Delivered { message } if Some(message.to) == process => Some(message.from),
+            _ => None,
+        });
+        Target::Process(latest_sender.unwrap_or(self.leader))
     }
 
     /// `template` aimed at `target`. Links and messages have several variants.
@@ -132,7 +130,9 @@ impl Cluster {
         let mut sim = self.sim.checkpoint();
         sim.enable_history(1 << 16);
         sim.inject(Initiator::User, &write_to(Target::Leader));
-        earlier.into_iter().for_each(|fault| drop(sim.inject(Initiator::User, fault)));
+        if let Some(fault) = earlier {
+            sim.inject(Initiator::User, fault);
+        }
         sim
     }
 
@@ -161,6 +161,7 @@ impl Cluster {
         let deeds = events.filter_map(|event| {
             let deed = match event.kind {
                 EventKind::Delivered { message } => format!("{} {}", message.from, message.kind),
+                EventKind::Sent { loss: Some(LossReason::Dropped), .. } => "dropped".to_owned(),
                 EventKind::Note(note) => note.id().to_owned(),
                 EventKind::TimerFired { timer } => timer.to_string(),
                 EventKind::RoleChanged(state) => format!("{state:?}"),
@@ -172,7 +173,26 @@ impl Cluster {
         deeds.collect()
     }
 
-    /// Why `fault` is refused after the action `earlier`, or else whether it changes what the cluster does.
+    /// Whether the cluster may rightly carry on as it would without `fault`, so that a change of its state is enough.
+    fn may_go_unnoticed(&self, earlier: Option<&Fault>, fault: &Fault) -> bool {
+        let is_vacant = |role: Option<Target>| role.is_some_and(|role| self.sim.resolve(role).is_none());
+        match *fault {
+            _ if earlier.is_some_and(|earlier| earlier.crashes() || earlier == fault) => true,
+            // A service's majority hides a fault in one region, and its clients don't talk to each other.
+            _ if matches!(fault.target(), Some(Target::Region(_))) => self.sim.has_service(),
+            Fault::Partition(ref groups) => groups[1] == [Target::Region(NodeSet::default())],
+            Fault::Heal => earlier == Some(&Fault::Isolate(Target::Region(NodeSet::default()))),
+            // It waits for a node to take the role.
+            Fault::Drop(MessageSelector::Matching { from, to, .. } | MessageSelector::All { from, to, .. })
+            | Fault::Delay(MessageSelector::All { from, to, .. }, _) => is_vacant(from) || is_vacant(to),
+            // A process may not get to use its clock or its timeout.
+            Fault::Drift(Target::Process(ProcessId::Server(_)), _)
+            | Fault::ChangeSetting(SettingScope::Node(_), ..) => self.sim.has_service(),
+            _ => false,
+        }
+    }
+
+    /// Why `fault` is refused after the action `earlier`, or else whether it does what its account says.
     fn try_action(&mut self, earlier: Option<&Fault>, fault: &Fault) -> Result<bool, Reason> {
         let mut with = self.copy_after(earlier);
         let first_event = with.event_count();
@@ -183,6 +203,9 @@ impl Cluster {
             return Err(reason);
         }
         let mut without = self.copy_after(earlier);
+        if self.may_go_unnoticed(earlier, fault) && state_of(with.as_ref()) != state_of(without.as_ref()) {
+            return Ok(true);
+        }
         let mut positions = [first_event; 2];
         Ok((0..PROBE_STAGES).any(|stage| {
             self.probe(with.as_mut(), stage, &mut positions[0])
@@ -220,7 +243,7 @@ fn check_scenario(document: &str) -> BTreeSet<&'static str> {
                 for earlier in [None].into_iter().chain(damages.iter().flatten().map(Some)) {
                     match cluster.try_action(earlier, fault) {
                         Ok(true) => effective.extend(Some(fault.id()).filter(|_| target == OUTSIDER)),
-                        Ok(false) if may_go_unnoticed(earlier, fault) => {}
+                        Ok(false) if is_true_anyway(earlier, fault) => {}
                         Ok(false) => {
                             problems.push(format!("{fault:?} after {earlier:?} is accepted, but does nothing"))
                         }
@@ -235,10 +258,35 @@ fn check_scenario(document: &str) -> BTreeSet<&'static str> {
     effective
 }
 
-/// Whether the account of `fault` is true even if the cluster then does the same as without it.
-fn may_go_unnoticed(earlier: Option<&Fault>, fault: &Fault) -> bool {
-    // Its account says only that time passed.
-    matches!(fault, Fault::Hold(_)) || earlier.is_some() && false
+/// Everything that an action can change directly.
+fn state_of(sim: &dyn Simulation) -> String {
+    let topology = sim.topology();
+    let links = topology.all().flat_map(|from| topology.all().map(move |to| sim.network().link(from, to)));
+    let links: Vec<_> = links.map(|link| (link.cut, link.overrides)).collect();
+    let describe_process = |process| {
+        let node = sim.node(process);
+        let settings: Vec<_> = sim.setting_fields().iter().map(|field| sim.setting(process, field.key)).collect();
+        (node.status(), node.clock_drift_ppm(), node.disk().config, settings)
+    };
+    let processes: Vec<_> = topology.processes().map(describe_process).collect();
+    let arrivals: Vec<_> = sim.undelivered_messages().map(|flight| flight.arrives_at).collect();
+    let wipes = sim.history().events().filter(|event| event.kind == EventKind::Wiped).count();
+    let service = (sim.service_quorum(), sim.is_degraded());
+    format!("{links:?} {processes:?} {arrivals:?} {wipes} {service:?} {}", sim.has_message_filters())
+}
+
+/// Whether the account of `fault` is true even if nothing changes.
+fn is_true_anyway(earlier: Option<&Fault>, fault: &Fault) -> bool {
+    match fault {
+        // Its account says only that time passed.
+        Fault::Hold(_) => true,
+        // These state a result, which the same action has just brought about.
+        Fault::ChangeSetting(..) | Fault::Drop(_) | Fault::Delay(MessageSelector::All { .. }, _) => {
+            earlier == Some(fault)
+        }
+        Fault::Deliver(_) | Fault::Expire(_) | Fault::Flush(_) | Fault::Wipe(_) => earlier == Some(fault),
+        _ => false,
+    }
 }
 
 fn check(algorithm: &str, outsiders: &[&str]) {

@@ -4,7 +4,7 @@ use super::ActionKind;
 use super::situation::{Situation, current_leader};
 use crate::accounts::failover::{Faults, Mark};
 use crate::sim::journal::Effect;
-use crate::sim::{Micros, NodeSet, ProcessId, Reason, Simulation};
+use crate::sim::{Fault, Micros, NodeSet, ProcessId, Reason, Simulation};
 
 /// The followers that have given up on a leader that stayed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,7 +26,7 @@ pub struct Reach {
     /// The nodes that lost their link to the leader, if the algorithm uses that link.
     pub from_leader: NodeSet,
     pub from_service: NodeSet,
-    /// Whether the leader lost its link to a store or an app that it works with.
+    /// Whether the leader lost its link to a store, an app or a client that it works with.
     pub cuts_store: bool,
     /// Whether it cut links, but only ones that the leader doesn't need.
     pub cuts_others: bool,
@@ -36,7 +36,11 @@ impl Reach {
     fn of(sim: &dyn Simulation, actions: &Faults, leader: ProcessId) -> Reach {
         let crashes_store =
             actions.all().iter().any(|it| it.action.fault.crashes() && it.action.target == Some(ProcessId::Store));
-        let mut reach = Reach { cuts_store: crashes_store && sim.has_workload(), ..Reach::default() };
+        let loses_messages =
+            actions.all().iter().any(|it| matches!(it.action.fault, Fault::Drop(_) | Fault::ConfigureLink { .. }));
+        let silences_app = loses_messages && sim.facts().app().is_some_and(|app| !app.reaches(leader));
+        let is_client_cut_off = sim.kernel().client_cuts.is_some_and(|nodes| nodes.contains(leader));
+        let mut reach = Reach { cuts_store: crashes_store || silences_app, ..Reach::default() };
         let uses_peers = !sim.has_service() || sim.replicates_writes();
         let mut is_needed = sim.accounts().rules.relays();
         let own =
@@ -47,7 +51,7 @@ impl Reach {
             match (impairment.effect, peer) {
                 (Effect::Stopped, ProcessId::Node(_)) => reach.stopped = reach.stopped | peer.into(),
                 (Effect::Cut, ProcessId::Store) => {
-                    reach.cuts_store |= node == leader && (sim.has_workload() || sim.has_system())
+                    reach.cuts_store |= node == leader && (sim.has_workload() || sim.has_system() || is_client_cut_off)
                 }
                 (Effect::Cut, ProcessId::Server(_)) if node.is_node() && !sim.facts().reaches_working_server(node) => {
                     reach.from_service = reach.from_service | node.into();

@@ -31,7 +31,7 @@ impl Bully {
 
     pub(super) fn forget_coordinator(&mut self, fx: &mut Fx<'_>) {
         match &mut self.state {
-            State::Follower { coordinator } => *coordinator = None,
+            State::Follower { coordinator } if coordinator.is_some() => *coordinator = None,
             _ => fx.ignore(Reason("follows_nobody")),
         }
     }

@@ -2,7 +2,7 @@
 
 use super::Facts;
 use crate::sim::system::app::outages::OutageCount;
-use crate::sim::system::app::{App, RequestState, request_of};
+use crate::sim::system::app::{App, RequestState, reaches, request_of};
 use crate::sim::{
     AppConfig, AppOutage, Event, EventKind, Micros, NodeSet, ProcessId, RequestId, RequestOutcome, Routing, ShortText,
     Simulation,
@@ -103,6 +103,11 @@ impl AppFacts<'_> {
     /// The nodes that get the app's requests now.
     pub fn targets(self) -> NodeSet {
         self.app.router.targets
+    }
+
+    /// Whether requests can get to `node` and responses back, despite cuts, lasting drops and packet loss.
+    pub fn reaches(self, node: ProcessId) -> bool {
+        reaches(self.sim.kernel(), node)
     }
 
     /// How many of the proxy's latest checks in a row `node` has passed without being a target, or failed as one.

@@ -13,6 +13,7 @@ use crate::sim::{EventKind, Kernel, MessageSelector, Micros, Note, ProcessId, Re
 use config::{AppConfig, Routing};
 use outages::Outages;
 use proxy::Proxy;
+pub(in crate::sim) use router::reaches;
 use router::{Router, is_powered_off};
 use server::Waiting;
 use transit::{Packet, is_blocked};

@@ -18,7 +18,7 @@ pub(crate) struct Router {
 }
 
 /// The app takes the store's place in the network.
-pub(super) fn reaches(kernel: &Kernel, node: ProcessId) -> bool {
+pub(in crate::sim) fn reaches(kernel: &Kernel, node: ProcessId) -> bool {
     !is_blocked(kernel, ProcessId::Store, node) && !is_blocked(kernel, node, ProcessId::Store)
 }
 
