@@ -1,5 +1,6 @@
 //! Replays the recorded CLI invocations.
 
+use crate::migrations::migrate;
 use crate::recorded::{Case, FIXTURES, Format, cases, json_lines};
 use serde_json::Value;
 use std::ffi::OsStr;
@@ -41,7 +42,10 @@ fn replay(case: &Case) {
 }
 
 fn replay_all(group: &str) {
-    for case in cases(group) {
+    for mut case in cases(group) {
+        if case.args.iter().any(|arg| arg == "--document") {
+            case.records.values_mut().for_each(|document| migrate(document, case.args[1].contains('#')));
+        }
         replay(&case);
     }
 }

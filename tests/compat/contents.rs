@@ -1,6 +1,7 @@
 //! Every stored file and link opens with all that it held, and runs on today's simulation.
 
 use crate::cli::invoke;
+use crate::migrations::migrate;
 use crate::recorded::{assert_matches, read_lines};
 use conclave_engine::protocols::RETIRED_SETTINGS;
 use serde::Deserialize;
@@ -19,43 +20,6 @@ struct Stored {
     holds: Vec<Value>,
 }
 
-fn is_retired(name: &str) -> bool {
-    RETIRED_SETTINGS.iter().any(|&(.., retired)| retired == name)
-}
-
-/// Applies the documented migrations to a recorded scenario file.
-fn migrate(value: &mut Value, is_link: bool) {
-    match value {
-        Value::Object(fields) => {
-            fields.retain(|name, _| !is_retired(name));
-            for (name, field) in fields {
-                match (name.rsplit('.').next(), field.as_str()) {
-                    (Some("transport"), Some("default")) => *field = json!("datagram"),
-                    (Some("fencing"), Some("on")) if is_link => *field = json!("auto"),
-                    _ => migrate(field, is_link),
-                }
-            }
-        }
-        Value::Array(items) => {
-            items.iter_mut().for_each(|item| migrate(item, is_link));
-            items.retain(|item| item.get("tune") != Some(&json!({})));
-        }
-        _ => {}
-    }
-}
-
-/// Kafka's app used to be the generic one. A link holds that app, whereas a file only names what differs.
-fn migrate_kafka_app(document: &mut Value, is_link: bool) {
-    if !is_link || document["algorithm"] != "appointed" {
-        return;
-    }
-    match document.get_mut("app") {
-        Some(app) if *app == true => *app = json!({ "preset": "steady" }),
-        Some(app) if *app == "kafka" => *app = json!(true),
-        _ => {}
-    }
-}
-
 fn documents(stdout: &[u8]) -> Vec<Value> {
     serde_json::Deserializer::from_slice(stdout).into_iter().map(|value| value.expect("JSON")).collect()
 }
@@ -63,10 +27,7 @@ fn documents(stdout: &[u8]) -> Vec<Value> {
 fn assert_opens_whole(stored: Stored) {
     let Stored { name, input, stdin, opens_at_us, mut holds } = stored;
     let has_retired_names = RETIRED_SETTINGS.iter().any(|(.., name)| json!(holds).to_string().contains(name));
-    for document in &mut holds {
-        migrate(document, opens_at_us.is_some());
-        migrate_kafka_app(document, opens_at_us.is_some());
-    }
+    holds.iter_mut().for_each(|document| migrate(document, opens_at_us.is_some()));
     let written = invoke(&["run", &input, "--document"], &stdin);
     assert_matches(&json!(documents(&written.stdout)), &json!(holds), &name);
 

@@ -7,6 +7,8 @@ mod cli;
 mod contents;
 mod library;
 #[cfg(feature = "cli")]
+mod migrations;
+#[cfg(feature = "cli")]
 mod notices;
 #[cfg(feature = "cli")]
 mod output_fields;
