@@ -3,7 +3,7 @@
 use super::ActionResult;
 use super::refusals::{BAD_VALUE, FIXED_SETTING, UNUSED_SETTING, require};
 use crate::sim::journal::{ConfigKey, Effect};
-use crate::sim::protocol::Protocol;
+use crate::sim::protocol::{Protocol, ProtocolSettings};
 use crate::sim::world::World;
 use crate::sim::{
     AdminCommand, DISABLED_RULES_KEY, Micros, NetworkConfig, PauseConfig, SettingScope, Settings, Status, StoreConfig,
