@@ -1,5 +1,6 @@
 //! Tries each action on each kind of target. It must change what the cluster does, or be refused with a reason.
 
+use conclave_engine::accounts::actions::ActionKind;
 use conclave_engine::sim::faults::descriptions::{ACTIONS, FieldRef};
 use conclave_engine::sim::{
     EventKind, Fault, Initiator, LinkConfig, LossReason, MessageSelector, Micros, NodeSet, Note, ProcessId, Reason,
@@ -12,6 +13,8 @@ use std::collections::BTreeSet;
 
 /// The store, the app with its proxy, or the client, whichever the scenario has.
 const OUTSIDER: Target = Target::Process(ProcessId::Store);
+/// The region that has a member of the service, but no node.
+const WITNESS: Target = Target::Region(NodeSet::up_to(0));
 const CLIENT: &str = "";
 const STORE: &str = "work: { job: database }";
 const APP: &str = "app: { pace: 100ms }";
@@ -180,8 +183,8 @@ impl Cluster {
             _ if earlier.is_some_and(|earlier| earlier.crashes() || earlier == fault) => true,
             // A service's majority hides a fault in one region, and its clients don't talk to each other.
             _ if matches!(fault.target(), Some(Target::Region(_))) => self.sim.has_service(),
-            Fault::Partition(ref groups) => groups[1] == [Target::Region(NodeSet::default())],
-            Fault::Heal => earlier == Some(&Fault::Isolate(Target::Region(NodeSet::default()))),
+            Fault::Partition(ref groups) => groups[1] == [WITNESS],
+            Fault::Heal => earlier == Some(&Fault::Isolate(WITNESS)),
             // It waits for a node to take the role.
             Fault::Drop(MessageSelector::Matching { from, to, .. } | MessageSelector::All { from, to, .. })
             | Fault::Delay(MessageSelector::All { from, to, .. }, _) => is_vacant(from) || is_vacant(to),
@@ -280,6 +283,8 @@ fn is_true_anyway(earlier: Option<&Fault>, fault: &Fault) -> bool {
     match fault {
         // Its account says only that time passed.
         Fault::Hold(_) => true,
+        // The cut links of a service's member that has crashed can't be observed.
+        _ if earlier == Some(&Fault::Crash(WITNESS)) => ActionKind::of(fault) == ActionKind::Break,
         // These state a result, which the same action has just brought about.
         Fault::ChangeSetting(..) | Fault::Drop(_) | Fault::Delay(MessageSelector::All { .. }, _) => {
             earlier == Some(fault)

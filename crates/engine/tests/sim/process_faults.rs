@@ -35,7 +35,7 @@ fn slow_disk_affects_only_its_own_node() {
     world.restart(1);
     assert_eq!(claim_delay(&mut world, 1), Some(ms(50)));
     world.inject(Initiator::User, &Fault::SlowDisk(Target::Process(ProcessId::Store), stalls));
-    assert_eq!(last_rejection(&world), Some(Reason("nobody_fits")));
+    assert_eq!(last_rejection(&world), Some(Reason("not_a_process")));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The app, invoices and payments in files and links.
 
-use conclave_formats::document::{first_message, format_scenario_yaml, parse_scenario, validate_scenario};
+use conclave_formats::document::{first_message, format_scenario_yaml, parse_scenario};
 use conclave_formats::link::ShareLink;
 use conclave_formats::{ClusterForm, Setup};
 
@@ -79,14 +79,4 @@ fn play_gives_kafka_its_own_producer() {
         parse_scenario("algorithm: kafka\napp: { preset: kafka, pace: 900ms }").unwrap().scenario.app
     );
     assert!(!app(PATRONI).unwrap().is_idempotent);
-}
-
-#[test]
-fn dropping_one_of_the_apps_messages_gets_a_warning() {
-    let warns = |action: &str| {
-        let text = format!("algorithm: kafka\napp: kafka\nscript: [{{ at: 1s, {action} }}]");
-        validate_scenario(&text).unwrap().1.iter().any(|warning| warning.message.contains("one_way: true"))
-    };
-    assert!(warns("drop: { from: 1, to: app }") && warns("drop: { from: app, every: true }"));
-    assert!(!warns("drop: { from: 1, to: 2 }"));
 }

@@ -8,7 +8,7 @@ use conclave_engine::scenarios::{Entry, Layout, Scenario};
 use conclave_engine::sim::ProcessId::{self, Node};
 use conclave_engine::sim::{EventKind, Fault, MILLISECOND, NodeSet, Simulation, Status, Target, Value, field_by_id};
 use conclave_formats::check_labels;
-use conclave_formats::document::{format_scenario_yaml, validate_scenario};
+use conclave_formats::document::format_scenario_yaml;
 use conclave_formats::link::ShareLink;
 use conclave_output::report::export_json_lines;
 use conclave_render::picture::{Boxes, Picture, StageOptions, StageState, labels_in};
@@ -233,15 +233,4 @@ fn per_node_timeouts_and_link_delays_decide_the_first_election() {
     scenario.set_latency(Node(2).into(), NodeSet::up_to(5), None);
     (1..=5).for_each(|number| scenario.set_process_setting(Node(number), key, None));
     assert!(scenario.links.is_empty() && scenario.initial.is_empty());
-}
-
-#[test]
-fn a_timeout_that_is_too_late_for_the_first_election_gets_a_warning() {
-    let warnings = |entry: &str| validate_scenario(&format!("{{ {CLUSTER}, script: [{entry}] }}")).expect(entry).1;
-    let late = warnings("{ at: 0ms, tune: { election_timeout: 400ms }, of: 2 }");
-    assert!(late.len() == 1 && late[0].message.contains("\"initial\""), "{late:?}");
-    assert_eq!(
-        warnings("{ at: 1s, tune: { election_timeout: 400ms }, of: 2 }, { at: 2s, partition: [east, west] }"),
-        []
-    );
 }

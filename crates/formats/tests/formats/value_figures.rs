@@ -83,11 +83,11 @@ fn a_node_with_more_values_than_it_shows_says_so() {
 }
 
 #[test]
-fn the_client_cannot_be_partitioned() {
+fn a_partition_can_cut_off_the_client() {
     let script = ["at: 1s, caption: x", "at: 1s, partition: [[2, 3], [1, app]]", "at: 2s, request: x=1, to: 2"];
     let text = with_values(&figure("raft\nfirst_leader: 2\nnames: { app: shop }", &script));
-    assert_warns(&text, &["reaches every running node"]);
-    assert_eq!(warnings(&text.replace("app]] }", "app]] } # ignore-warning")), [""; 0]);
+    assert_warns(&text, &["the client is cut off from the node"]);
+    assert_eq!(warnings(&text.replace("to: 2 }", "to: 2 } # ignore-warning")), [""; 0]);
 }
 
 #[test]

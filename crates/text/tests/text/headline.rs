@@ -58,7 +58,7 @@ fn election_headline_shows_the_vote_count() {
 fn leader_headline_lists_the_followers() {
     let mut sim = raft(3);
     let leader = wait_for_leader(sim.as_mut());
-    sim.inject(Initiator::User, &Fault::Heal);
+    sim.inject(Initiator::User, &Fault::Hold(0));
     let actual = raft_headline(sim.as_ref());
     assert!(actual.title.starts_with(&format!("{leader} is the leader in term ")), "{}", actual.title);
     assert!(actual.details.starts_with("The followers are "), "{}", actual.details);
@@ -159,7 +159,7 @@ fn store_corruption_is_the_headline_briefly_and_then_a_note() {
     assert!(damaged_at(&player).is_some_and(|at| at + SECOND < player.now()), "there was no further damage");
     let Headline { title, details, .. } = raft_headline(player.sim());
     assert!(title.contains(" twice") || details.contains("corrupted"), "the user has not acted since");
-    player.apply_action(Fault::Heal);
+    player.apply_action(Fault::Drift(Target::Follower, 1));
     let later = raft_headline(player.sim());
     assert_eq!(later.severity, Severity::Normal, "{}", later.title);
     assert!(later.details.ends_with(" twice."), "{}", later.details);

@@ -76,7 +76,7 @@ fn default_quorum_allows_split_brain_until_the_partition_heals() {
 
 #[test]
 fn followers_notice_at_once_that_their_master_has_restarted() {
-    let run = elasticsearch(5, "quorum: 3", "{ at: 20s, crash: 5 }, { at: 25s, restart: 5 }", 29);
+    let run = elasticsearch(5, "quorum: 3", "{ at: 20s, power_off: 5 }, { at: 25s, restart: 5 }", 29);
     assert_eq!(followed(run.assert_no_violations(), 5), ["5"; 5]);
 }
 

@@ -3,7 +3,7 @@
 use super::ActionResult;
 use crate::sim::protocol::{Protocol, ProtocolSettings};
 use crate::sim::world::World;
-use crate::sim::{FIRST_STORE_KIND, Fault, Job, MessageSelector, ProcessId, Reason, SettingScope, Target};
+use crate::sim::{FIRST_STORE_KIND, Fault, MessageSelector, ProcessId, Reason, SettingScope, Target};
 
 pub(super) const NO_SUCH_TARGET: Reason = Reason("nobody_fits");
 pub(super) const NOT_A_PROCESS: Reason = Reason("not_a_process");
@@ -95,15 +95,15 @@ impl<P: Protocol> World<P> {
 
     /// Whether such a message can exist. `None` stands for any kind, sender or receiver.
     fn may_carry(&self, kind: Option<u8>, from: Option<ProcessId>, to: Option<ProcessId>) -> bool {
-        let has_workload = self.kernel.workload.job != Job::None;
         let involves_store = [from, to].contains(&Some(ProcessId::Store));
         if from.zip(to).is_some_and(|(from, to)| involves_store && !is_link(from, to)) {
             return false;
         }
         match kind {
-            Some(FIRST_STORE_KIND..) => has_workload,
+            // A later `tune` can still add a workload.
+            Some(FIRST_STORE_KIND..) => self.kernel.app.is_none(),
             Some(_) => !involves_store,
-            None => !involves_store || has_workload || self.kernel.app.is_some(),
+            None => !involves_store || !self.kernel.is_store_unused(),
         }
     }
 }
