@@ -15,6 +15,7 @@ test("every action has a shortcut and can be undone and redone", async ({ page }
     ["t", /forced N2 to time out/],
     ["w", /asked N2 to write/],
     ["r", /asked N2 to read/],
+    ["c", /isolated N2/],
     ["h", /healed the network/],
   ];
   await play.press("2");

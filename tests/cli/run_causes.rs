@@ -189,9 +189,9 @@ fn an_instant_restart_of_the_store_is_no_outage() {
 }
 
 #[test]
-fn a_link_from_a_node_to_itself_keeps_its_role() {
+fn a_cut_from_a_node_to_itself_is_refused() {
     let text = text("{algorithm: raft, first_leader: 2, until: 2s, script: [{at: 1s, cut: {from: leader, to: 2}}]}");
-    assert_in_order(&text, &["the link between the leader and N2"]);
+    assert_in_order(&text, &["had no effect on N2: there is no link between those two ends"]);
 }
 
 #[test]
