@@ -44,7 +44,12 @@ test("a published embed opens without a notice", async ({ page }) => {
   const { player } = (await ElementHost.open(page, html)).element();
   await expect(player.nodes).toHaveCount(3);
   await player.expectTime(9000);
-  await expect(page.frames().at(-1).getByText(/diverges|no longer/)).toHaveCount(0);
+  await expect(
+    page
+      .frames()
+      .at(-1)
+      .getByText(/diverges|no longer/),
+  ).toHaveCount(0);
 });
 
 test("a saved session with retired settings keeps its action", async ({ page }) => {

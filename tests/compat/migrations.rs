@@ -6,6 +6,17 @@ use serde_json::{Value, json};
 
 pub fn migrate(document: &mut Value, is_link: bool) {
     migrate_fields(document, is_link);
+    // Options that differed only in a retired setting now share their settings.
+    if let Some(Value::Array(options)) = document.pointer_mut("/figure/choices/options")
+        && let Some(shared) = options[0].get("settings").cloned()
+        && options.iter().all(|option| option["settings"] == shared)
+    {
+        options
+            .iter_mut()
+            .filter_map(Value::as_object_mut)
+            .for_each(|option| option.retain(|name, _| name != "settings"));
+        document["settings"] = shared;
+    }
     if document["algorithm"] != "kafka" {
         return;
     }

@@ -60,15 +60,14 @@ impl Player {
 
     fn seek_moment_bounded(&mut self, Moment { at, steps }: Moment, step_limit: u64) -> bool {
         let at = at.min(END_OF_TIME);
-        let is_beyond_target = |current: Moment| current.at > at || current.steps > steps;
+        let target = Moment { at, steps };
+        let is_beyond_target = |current: Moment| current > target;
         if is_beyond_target(self.moment()) {
             self.restore_checkpoint(|simulation, steps| !is_beyond_target(Moment { at: simulation.now(), steps }));
         }
-        while self.scheduler.steps < steps {
-            let next = self.scheduler.peek(self.simulation.as_ref(), &self.recording.actions);
-            if next.is_none_or(|(due, _)| due > at) {
-                break;
-            }
+        while let Some((due, _)) = self.scheduler.peek(self.simulation.as_ref(), &self.recording.actions)
+            && target.includes(due, self.scheduler.steps)
+        {
             if self.exceeds_limits(step_limit) {
                 return false;
             }

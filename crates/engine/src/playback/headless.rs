@@ -28,7 +28,7 @@ pub fn run_to(
     let mut changes = Changes::default();
     loop {
         let next = scheduler.peek(simulation, actions);
-        match next.filter(|&(at, _)| at <= until.at && scheduler.steps < until.steps) {
+        match next.filter(|&(due, _)| until.includes(due, scheduler.steps)) {
             Some(next) => changes.merge(scheduler.execute(simulation, actions, next)),
             None => {
                 // Do not advance the clock past a pending step.
@@ -40,6 +40,16 @@ pub fn run_to(
         if !should_continue(simulation) {
             return changes;
         }
+    }
+}
+
+/// Runs a simulation without user actions until it has taken `steps` in all, and advances the clock to its next step.
+pub fn run_steps(simulation: &mut dyn Simulation, scheduler: &mut Scheduler, steps: u64) {
+    while let Some(next) = scheduler.peek(simulation, &[]) {
+        if scheduler.steps >= steps {
+            return simulation.advance_to(next.0.max(simulation.now()));
+        }
+        scheduler.execute(simulation, &[], next);
     }
 }
 

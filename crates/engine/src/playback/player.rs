@@ -17,6 +17,14 @@ pub struct Moment {
     pub steps: u64,
 }
 
+impl Moment {
+    /// Whether a step that is `due` after `done` others comes before this position. The count only divides the last
+    /// instant, so a run that has changed since the position was saved still reaches its time.
+    pub(super) fn includes(self, due: Micros, done: u64) -> bool {
+        due < self.at || due == self.at && done != self.steps
+    }
+}
+
 pub struct Player {
     pub(super) simulation: Box<dyn Simulation>,
     pub(super) recording: Recording,

@@ -1,7 +1,6 @@
 //! Replays a counterexample's scenario up to a given step or time.
 
-use conclave_engine::playback::headless::{run_fast, run_to};
-use conclave_engine::playback::player::Moment;
+use conclave_engine::playback::headless::{run_fast, run_steps};
 use conclave_engine::playback::{Recording, Scheduler};
 use conclave_engine::scenarios::Scenario;
 use conclave_engine::sim::{Micros, Simulation};
@@ -22,7 +21,7 @@ impl Replay {
     }
 
     pub fn after_steps(mut self, steps: u64) -> Replay {
-        run_to(self.sim.as_mut(), &mut self.scheduler, &[], Moment { at: Micros::MAX, steps }, |_| true);
+        run_steps(self.sim.as_mut(), &mut self.scheduler, steps);
         self
     }
 
