@@ -207,7 +207,7 @@ mod tests {
     #[test]
     fn selectors_pick_the_same_lines_as_mdbook() {
         let text = "a\n# ANCHOR: all\nb\n# ANCHOR: all-inner\nc\n# ANCHOR_END: all-inner\n# ANCHOR_END: all\nd\n";
-        let numbers = |selector| select_lines(&text, selector).into_iter().map(|(_, line)| line).collect::<Vec<_>>();
+        let numbers = |selector| select_lines(text, selector).into_iter().map(|(_, line)| line).collect::<Vec<_>>();
         assert_eq!(numbers(""), [1, 2, 3, 4, 5, 6, 7, 8]);
         assert_eq!(numbers("3"), [3]);
         assert_eq!(numbers("7:"), [7, 8]);
