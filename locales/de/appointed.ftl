@@ -144,6 +144,7 @@ appointed-reason-outcome_unknown = er ist nicht mehr Leader, daher ist offen, ob
 appointed-reason-not_the_leader = er ist nicht der Leader
 appointed-reason-too_few_in_sync = es gibt nicht genug In-Sync-Replikas
 appointed-reason-only_the_controller_appoints = nur der Controller kann einen Leader ernennen
+appointed-reason-unsupported_by_controller = der Controller unterstützt diesen Befehl nicht
 appointed-reason-is_shutting_down = er hat das kontrollierte Herunterfahren schon begonnen
 appointed-reason-has_shut_down = er ist heruntergefahren
 appointed-reason-appointed_out_of_sync = eine nicht synchrone Replika wurde per Unclean Leader Election zum Leader

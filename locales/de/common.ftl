@@ -156,17 +156,17 @@ common-loss-connection_broke = die Verbindung ist abgebrochen
 ## Why an action had no effect. These clauses follow a colon or stand alone as sentences.
 
 common-reason-nobody_fits = derzeit passt kein Knoten zu diesem Ziel
-common-reason-already_down = der Knoten ist bereits ausgefallen
-common-reason-already_up = der Knoten läuft bereits
+common-reason-already_down = das Ziel ist bereits ausgefallen
+common-reason-already_up = das Ziel läuft bereits
 common-reason-not_running = der Knoten läuft nicht
 common-reason-not_paused = der Knoten ist nicht pausiert
 common-reason-members_stay = dieser Algorithmus unterstützt keine Mitgliederwechsel
 common-reason-all_on_one_side = alle Knoten lägen auf derselben Seite der Partition
-common-reason-no_such_message = diese Nachricht ist nicht mehr unterwegs
+common-reason-no_such_message = keine solche Nachricht ist unterwegs
 common-reason-not_a_process = diese Aktion gilt nur für einen Knoten oder einen Server
-common-reason-not_a_node = nur ein Knoten kann Mitglied oder Leader sein
+common-reason-not_a_node = das genannte Mitglied oder der genannte Nachfolger ist kein Knoten
 common-reason-no_running_timer = auf dem Knoten läuft kein Timer
-common-reason-no_such_traffic = dieses Szenario sendet keine solchen Nachrichten
+common-reason-no_such_traffic = über das simulierte Netzwerk laufen keine solchen Nachrichten
 common-reason-client_down = der Client ist ausgefallen
 common-reason-client_cut_off = der Client ist vom Knoten getrennt
 common-reason-setting_is_fixed = diese Einstellung lässt sich während dieses Laufs nicht ändern

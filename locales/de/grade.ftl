@@ -23,6 +23,7 @@ gradebook-unnamed = Abgabe { $number }
 gradebook-exercise-link-only = Dieser Link öffnet die Aufgabe, enthält aber keinen Lauf.
 gradebook-no-linked-exercise = Der Link nennt weder eine mitgelieferte noch eine von dir hinzugefügte Aufgabe.
 gradebook-note-other-exercise = Der Link gehört zu einer anderen Aufgabe: „{ $title }“. Bewertet wurde nach der ausgewählten Aufgabe.
+gradebook-note-other-fencing = Die Antwort hat „fencing: { $submitted }“, wurde aber mit „fencing: { $graded }“ aus der Aufgabe bewertet.
 gradebook-note-altered-exercise = Die Aufgabe im Link weicht von der ausgewählten ab. Bewertet wurde nach der ausgewählten Aufgabe.
 gradebook-note-several-runs = Die Zelle enthält { $count } verschiedene Läufe. Bewertet wurde der erste.
 gradebook-note-other-column = Spalte { $column } enthält einen Lauf, der nicht bewertet wurde.

@@ -144,6 +144,7 @@ appointed-reason-outcome_unknown = it is no longer the leader, so the write may 
 appointed-reason-not_the_leader = it is not the leader
 appointed-reason-too_few_in_sync = there are not enough in-sync replicas
 appointed-reason-only_the_controller_appoints = only the controller can appoint a leader
+appointed-reason-unsupported_by_controller = the controller doesn't support this command
 appointed-reason-is_shutting_down = it has already begun a controlled shutdown
 appointed-reason-has_shut_down = it has shut down
 appointed-reason-appointed_out_of_sync = an unclean election made an out-of-sync replica the leader

@@ -173,17 +173,17 @@ common-loss-connection_broke = the connection has failed
 ## Why an action had no effect. These clauses follow a colon or stand alone as sentences.
 
 common-reason-nobody_fits = no node currently matches that target
-common-reason-already_down = the node is already down
-common-reason-already_up = the node is already running
+common-reason-already_down = it is already down
+common-reason-already_up = it is already running
 common-reason-not_running = the node is not running
 common-reason-not_paused = the node is not paused
 common-reason-members_stay = this algorithm doesn't support membership changes
 common-reason-all_on_one_side = all nodes would be on the same side of the partition
-common-reason-no_such_message = that message is no longer in flight
+common-reason-no_such_message = no such message is in flight
 common-reason-not_a_process = this action applies only to a node or a server
-common-reason-not_a_node = only a node can be a member or a leader
+common-reason-not_a_node = the member or successor that it names is not a node
 common-reason-no_running_timer = the node has no timer running
-common-reason-no_such_traffic = this scenario sends no such messages
+common-reason-no_such_traffic = no such messages travel over the simulated network
 common-reason-client_down = the client is down
 common-reason-client_cut_off = the client is cut off from the node
 common-reason-setting_is_fixed = that setting can't change during this run

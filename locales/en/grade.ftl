@@ -23,6 +23,7 @@ gradebook-unnamed = Response { $number }
 gradebook-exercise-link-only = This link opens the exercise, but it doesn't include the student's run.
 gradebook-no-linked-exercise = The link doesn't name a built-in exercise or one that you added.
 gradebook-note-other-exercise = The link is for a different exercise, “{ $title }”. It was graded against the selected exercise.
+gradebook-note-other-fencing = The answer has “fencing: { $submitted }”, but was graded with the exercise's “fencing: { $graded }”.
 gradebook-note-altered-exercise = The exercise in the link differs from the selected one. The answer was graded against the selected exercise.
 gradebook-note-several-runs = The cell contains { $count } different runs. The first one was graded.
 gradebook-note-other-column = Column { $column } contains a run that wasn't graded.

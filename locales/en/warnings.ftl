@@ -180,7 +180,7 @@ scenes-two-runs = This link compares two runs, but a scene can show only one.
 
 ## Importing the wrong kind of file
 
-files-not-unicode = isn't Unicode text; save the file with UTF-8 encoding
+files-not-unicode = isn't readable as Unicode text; save the file with UTF-8 encoding
 
 ## Errors of an embed. Command and parameter names are not translated.
 
@@ -190,7 +190,7 @@ embed-traces-only = this frame shows a trace, so it can load only traces.
 ## Experiment results (CSV)
 
 error-results-empty = the file contains no rows
-error-results-not-unicode = this isn't Unicode text; save the rows as "CSV UTF-8"
+error-results-not-unicode = this isn't readable as Unicode text; save the rows as "CSV UTF-8"
 error-results-columns = the row does not match this experiment; expected the columns { $header }
 error-results-order = expected the row for seed { $seed }, { $case }
 error-results-value = "{ $value }" is not a valid seed or measurement; expected a whole number without thousands separators

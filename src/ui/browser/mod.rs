@@ -1,6 +1,7 @@
 //! Browser APIs: storage, history, downloads, chunk loading, workers, and tasks and listeners that end with their owner.
 
 pub mod clipboard;
+pub mod decoding;
 pub mod dom;
 pub mod downloads;
 pub mod error_message;

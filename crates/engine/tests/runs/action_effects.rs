@@ -35,7 +35,7 @@ fn message_actions_decide_the_fate_of_the_apps_request() {
         ("{ at: 5005ms, duplicate: { from: app } }", Duplicated, 2, 5_040),
         ("{ at: 5035ms, duplicate: { to: app } }", Confirmed, 1, 5_040),
         ("{ at: 4s, link: { from: 1, to: app, latency: 100ms } }", Confirmed, 1, 5_220),
-        ("{ at: 5035ms, crash: app }", Unknown, 1, 6_000),
+        ("{ at: 5035ms, crash: app }", Unknown, 1, 5_035),
     ] {
         let request = crate::app::requests(&one_request("", script))[0];
         assert_eq!(
@@ -44,6 +44,17 @@ fn message_actions_decide_the_fate_of_the_apps_request() {
             "{script}"
         );
     }
+}
+
+#[test]
+fn a_crashed_app_sends_nothing_and_has_no_outage() {
+    let script = "script: [{ at: 2010ms, crash: app }, { at: 4010ms, restart: app }]";
+    let player = play(&format!("algorithm: raft\nnodes: 3\napp: true\n{script}"), 6 * SECOND);
+    let requests = crate::app::requests(&player);
+    let before_and_after = requests.windows(2).find(|pair| pair[0].issued_at == ms(2_000)).unwrap();
+    assert_eq!((before_and_after[0].fate, before_and_after[1].issued_at), (RequestFate::Unknown, ms(4_250)));
+    assert_eq!(before_and_after[1].fate, RequestFate::Confirmed);
+    assert_eq!(player.sim().facts().app().unwrap().outages(), []);
 }
 
 #[test]

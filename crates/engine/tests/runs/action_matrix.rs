@@ -90,7 +90,8 @@ impl Cluster {
                 FieldRef::LinkConfig(config) => *config = LinkConfig { latency: Some((ms(70), ms(70))), loss: None },
                 FieldRef::Groups(groups) => *groups = vec![Vec::new(), vec![target]],
                 FieldRef::Messages(selector, can_last) => {
-                    let (from, to) = if variant % 2 == 0 { (Some(target), None) } else { (None, Some(target)) };
+                    let (from, to) =
+                        if variant.is_multiple_of(2) { (Some(target), None) } else { (None, Some(target)) };
                     *selector = if can_last && variant >= 2 {
                         MessageSelector::All { kind: None, from, to }
                     } else {

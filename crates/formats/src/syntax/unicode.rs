@@ -1,13 +1,13 @@
 //! Turns the bytes of a file into text.
 
 use conclave_text::t;
-use encoding_rs::{Encoding, UTF_8, UTF_16BE};
+use encoding_rs::UTF_8;
 
 /// A file is binary, or is text in an encoding other than UTF-8 or UTF-16 with a byte order mark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 #[error("{}", t!("files-not-unicode"))]
 pub struct NotUnicode {
-    /// The line of the first invalid byte in UTF-8, or else 1.
+    /// The line of the first invalid byte.
     pub line: u32,
 }
 
@@ -16,19 +16,13 @@ pub struct NotUnicode {
 /// # Errors
 /// Fails if the bytes are invalid in that encoding or contain a null character, which text never does.
 pub fn decode_text(bytes: &[u8]) -> Result<String, NotUnicode> {
-    // `UTF_8.decode` would add the tables of every legacy encoding to the web app's Share and Learn downloads.
-    let (encoding, mark_len) = Encoding::for_bom(bytes).unwrap_or((UTF_8, 0));
-    let bytes = &bytes[mark_len..];
-    let text = if encoding == UTF_8 {
-        let line_at = |offset| 1 + bytes[..offset].iter().filter(|&&byte| byte == b'\n').count() as u32;
-        Some(str::from_utf8(bytes).map_err(|error| NotUnicode { line: line_at(error.valid_up_to()) })?.to_owned())
-    } else {
-        let to_unit = if encoding == UTF_16BE { u16::from_be_bytes } else { u16::from_le_bytes };
-        let (pairs, rest) = bytes.as_chunks();
-        let units: Vec<u16> = pairs.iter().copied().map(to_unit).collect();
-        String::from_utf16(&units).ok().filter(|_| rest.is_empty())
-    };
-    text.filter(|text| !text.contains('\0')).ok_or(NotUnicode { line: 1 })
+    let (text, _, is_malformed) = UTF_8.decode(bytes);
+    // A null character is valid UTF-8, but only a binary file has one.
+    let invalid = text.find(|letter| letter == '\0' || is_malformed && letter == char::REPLACEMENT_CHARACTER);
+    match invalid {
+        Some(offset) => Err(NotUnicode { line: 1 + text[..offset].matches('\n').count() as u32 }),
+        None => Ok(text.into_owned()),
+    }
 }
 
 #[cfg(test)]

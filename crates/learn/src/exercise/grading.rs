@@ -9,7 +9,7 @@ use super::setup_diff::{SetupDiff, diff_setup};
 use conclave_engine::playback::{Recording, UserAction};
 use conclave_engine::scenarios::{Entry, Scenario, ScenarioError};
 use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_engine::sim::{Fault, Micros};
+use conclave_engine::sim::{Fault, FencingMode, Micros};
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::messages::exercise_page::{action_name, not_allowed, over_limit};
 use conclave_text::{Words, t};
@@ -100,14 +100,21 @@ impl Exercise {
         }
     }
 
+    /// The run that is graded. Unless students may change fencing, it has the exercise's choice between `auto` and `on`.
+    pub(crate) fn as_graded(&self, submission: &Recording) -> Recording {
+        use FencingMode::{Auto, On};
+        let mut scenario = with_transport_of(&self.base, submission.scenario.clone());
+        if !self.is_listed("store.fencing") {
+            for modes in [[Auto, On], [On, Auto]] {
+                scenario = with_fencing_of(&self.base, &scenario, modes);
+            }
+        }
+        Recording { scenario, actions: submission.actions.clone() }
+    }
+
     /// Grades a submission by checking its setup, its actions and the goal.
     pub fn grade(&self, submission: &Recording) -> Grade {
-        let mut submission = submission.clone();
-        if !self.is_listed("store.fencing") {
-            submission.scenario = with_fencing_of(&self.base, &submission.scenario);
-        }
-        submission.scenario = with_transport_of(&self.base, submission.scenario);
-        let submission = &submission;
+        let submission = &self.as_graded(submission);
         let (faults, rejection) = self.check_rules(submission);
         let failure = rejection.or_else(|| match self.evaluate(submission) {
             Err(_) if faults == 0 && submission.actions.is_empty() => Some(t!("grade-unchanged").into()),

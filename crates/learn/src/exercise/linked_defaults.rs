@@ -1,5 +1,6 @@
 //! Links omit default values. An old link therefore has today's defaults where its exercise's file spells out the former
-//! ones, `fencing: on` and `transport: default`. The student didn't make those changes.
+//! ones, `fencing: on` and `transport: default`. The student didn't make those changes. Nor did one whose
+//! file spells them out, and whose exercise is a link.
 
 use conclave_engine::scenarios::{Entry, Scenario};
 use conclave_engine::sim::{Fault, FencingMode, NetworkTransport, SettingScope, StoreConfig, Value};
@@ -8,19 +9,19 @@ fn set_fencing(mode: FencingMode) -> Fault {
     Fault::ChangeSetting(SettingScope::Store, StoreConfig::FENCING_KEY, Value::Choice(mode as u8))
 }
 
-/// `submission` with fencing on wherever it has `auto` and `base` has `on`.
-pub(super) fn with_fencing_of(base: &Scenario, submission: &Scenario) -> Scenario {
+/// `submission` with the fencing of `base` wherever it has `written` and `base` has `meant`.
+pub(super) fn with_fencing_of(base: &Scenario, submission: &Scenario, [written, meant]: [FencingMode; 2]) -> Scenario {
     let mut restored = submission.clone();
-    if base.store.fencing == FencingMode::On && submission.store.fencing == FencingMode::Auto {
-        restored.store.fencing = FencingMode::On;
+    if base.store.fencing == meant && submission.store.fencing == written {
+        restored.store.fencing = meant;
     }
     for entry in &mut restored.script {
-        if entry.action != set_fencing(FencingMode::Auto) || base.script.contains(entry) {
+        if entry.action != set_fencing(written) || base.script.contains(entry) {
             continue;
         }
-        let turned_on = Entry { action: set_fencing(FencingMode::On), ..entry.clone() };
-        if base.script.contains(&turned_on) {
-            *entry = turned_on;
+        let as_in_base = Entry { action: set_fencing(meant), ..entry.clone() };
+        if base.script.contains(&as_in_base) {
+            *entry = as_in_base;
         }
     }
     restored

@@ -5,7 +5,7 @@ use super::baked_settings::without_baked_settings;
 use super::linked_defaults::{with_fencing_of, with_transport_of};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{Entry, InitialState, Scenario, Trigger};
-use conclave_engine::sim::{SettingScope, Settings, Value};
+use conclave_engine::sim::{FencingMode, SettingScope, Settings, Value};
 use conclave_formats::document::{DISABLED_RULES_FIELD, setting_scopes};
 use conclave_text::{Words, t};
 
@@ -43,7 +43,7 @@ fn algorithm_name(algorithm: Algorithm) -> String {
 /// # Errors
 /// The scenarios differ in more than settings and added script entries.
 pub fn diff_setup(base: &Scenario, submission: &Scenario) -> Result<SetupDiff, SetupError> {
-    let submission = &with_transport_of(base, with_fencing_of(base, submission));
+    let submission = &with_transport_of(base, with_fencing_of(base, submission, [FencingMode::Auto, FencingMode::On]));
     if base.algorithm != submission.algorithm {
         return Err(SetupError::Algorithm { actual: submission.algorithm, expected: base.algorithm });
     }

@@ -87,11 +87,13 @@ impl Answer {
         !self.run.actions.is_empty() || !self.run.scenario.script.is_empty()
     }
 
-    /// How the graded run differs from the one that the student handed in.
-    pub fn notice(&self) -> Option<String> {
-        let Some(payload) = &self.payload else { return self.file_notice.clone() };
+    /// How today's run differs from the one that the student saw. Retired settings may be the teacher's, so they are
+    /// mentioned only if they could explain a failure.
+    pub fn notice(&self, has_failed: bool) -> Option<String> {
+        let Some(payload) = &self.payload else { return self.file_notice.clone().filter(|_| has_failed) };
         let link = ShareLink::parse(payload).ok()?;
-        link.notice(link.find_divergence())
+        let divergence = link.find_divergence();
+        if has_failed { link.notice(divergence) } else { divergence }
     }
 }
 

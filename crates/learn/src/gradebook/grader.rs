@@ -201,14 +201,20 @@ impl Grader<'_> {
             let other = other.filter(|title| *title != entry.title());
             notes.push(other.map_or(Note::AlteredExercise, |title| Note::OtherExercise(excerpt(&title))));
         }
-        notes.extend(answer.notice().map(Note::ChangedRun));
         let rivals = answers.iter().filter(|other| rank(other) == rank(answer)).count();
         notes.extend((rivals > 1).then_some(Note::SeveralRuns(rivals)));
-        let verdict = self.runs.entry(exercise).or_default().first_or_insert_with(&answer.run, || {
-            let grade = entry.exercise.grade(&answer.run);
+        let run = entry.exercise.as_graded(&answer.run);
+        let verdict = self.runs.entry(exercise).or_default().first_or_insert_with(&run, || {
+            let grade = entry.exercise.grade(&run);
             self.run_count += 1;
             Verdict { run: self.run_count, faults: grade.faults, failure: grade.failure }
         });
+        let has_failed = verdict.failure.is_some();
+        notes.extend(answer.notice(has_failed).map(Note::ChangedRun));
+        let [graded, submitted] = [&run, &answer.run].map(|run| run.scenario.store.fencing.id());
+        if has_failed && graded != submitted {
+            notes.push(Note::ChangedRun(t!("gradebook-note-other-fencing", graded, submitted)));
+        }
         GradedAnswer {
             student: student.clone(),
             exercise: Some(exercise),

@@ -166,4 +166,8 @@ fn an_answer_whose_link_reads_fencing_as_auto_has_not_changed_it() {
     let faults = "{ when: at work, pause: leader }, { after: 6s, resume: old leader }";
     let answer = parse_scenario(&format!("{}, {faults}] }}", run("auto")));
     assert_eq!(exercise.grade(&answer.expect("a valid scenario")).failure, None);
+
+    let text = format!("{{ base: {}] }}, allow: [pause, resume], goal: store corrupted }}", run("auto"));
+    let answer = parse_scenario(&format!("{}, {faults}] }}", run("on"))).expect("a valid scenario");
+    assert_eq!(parse_exercise(&text).expect("a valid exercise").grade(&answer).failure, None);
 }

@@ -132,7 +132,11 @@ impl<'a> Teller<'a> {
     fn tell_refusal(&self, reason: Option<Reason>) -> Told {
         let why = self.describe_reason(reason.unwrap_or(Reason("nobody_fits")));
         let action = self.account.actions.all().first().map(|first| &first.action);
-        let id = action.map_or("", |it| it.fault.id());
+        let id = match action.map_or("", |it| it.fault.id()) {
+            "mend" => "heal_link",
+            "resign" => "step_down",
+            id => id,
+        };
         let tried = match action.and_then(|it| it.target) {
             Some(node) => t!("answer-tried-on", by_user = self.is_by_user(), id, node),
             None => t!("answer-tried", by_user = self.is_by_user(), id),

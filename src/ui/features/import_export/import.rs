@@ -1,6 +1,7 @@
 //! Imports a scenario file or a link, from a file or from pasted text.
 
 use super::importer::{ImportTarget, Importer};
+use crate::ui::browser::decoding::decode_file;
 use crate::ui::browser::loading::chunk_macro::{self, chunk};
 use crate::ui::browser::loading::protocols;
 use crate::ui::browser::media::prefers_reduced_motion;
@@ -12,7 +13,6 @@ use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
 use conclave_formats::document::{DocumentError, validate_scenario};
 use conclave_formats::link::ShareLink;
-use conclave_formats::syntax::decode_text;
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_formats::url::{AppRoute, Page, RunSpec, Url};
 use conclave_learn::validate::{Document, validate};
@@ -71,7 +71,8 @@ fn import_bytes(importer: Importer, name: String, bytes: Vec<u8>) {
         return log_detection::import_logs(session, alerts, log_detection::bytes_to_files(&name, &bytes), None);
     }
     session.spawn(async move {
-        let text = decode_text(&bytes).map_err(DocumentError::from);
+        let Ok(text) = decode_file(bytes).await else { return error_list.set(vec![t!("notice-load-failed").into()]) };
+        let text = text.map_err(DocumentError::from);
         let loaded = protocols::load_all_protocols().await;
         let code = text.as_ref().ok().and_then(|text| match is_script {
             true => Some(Arrival::Script(text.clone())),

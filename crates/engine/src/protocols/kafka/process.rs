@@ -119,6 +119,7 @@ impl Protocol for Process {
             }
             (Process::Controller(controller), AdminCommand::SettingsChanged) => controller.apply_settings(fx),
             (_, AdminCommand::SettingsChanged) => {}
+            (Process::Controller(_), _) => fx.ignore(Reason("unsupported_by_controller")),
             _ => fx.ignore(Reason("only_the_controller_appoints")),
         }
     }

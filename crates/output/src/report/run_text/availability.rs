@@ -59,7 +59,12 @@ pub(super) fn leadership_rows(sim: &dyn Simulation) -> Vec<Row> {
     rows.extend(describe_periods(&overlaps, sim.now(), &name_leaders).map(|text| ("With several leaders", text)));
     let store = facts.store_outages();
     if store.lasting().any(|period| period.until.is_none_or(|until| printed_span(period.from, until) > 0)) {
-        rows.extend(describe(store.lasting().collect()).map(|text| ("Store down", text)));
+        let label = match (facts.app(), sim.is_client_targeted()) {
+            (Some(_), _) => "App down",
+            (None, true) => "Client down",
+            (None, false) => "Store down",
+        };
+        rows.extend(describe(store.lasting().collect()).map(|text| (label, text)));
     }
     rows
 }

@@ -1,11 +1,12 @@
 //! Imports scenes from a link, a selected or dropped file, or pasted text.
 
 use super::editor::SceneList;
+use crate::ui::browser::decoding::decode_file;
 use crate::ui::browser::file_input::has_files;
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::scope::spawn;
+use conclave_formats::syntax::NotUnicode;
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
-use conclave_formats::syntax::{NotUnicode, decode_text};
 use conclave_learn::scene_import::import_scenes;
 use conclave_text::t;
 use js_sys::Reflect;
@@ -100,5 +101,6 @@ async fn read_file_text(file: &File) -> Result<String, FileError> {
         return Err(FileError::TooLarge(file.name()));
     }
     let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| FileError::Unreadable(file.name()))?;
-    decode_text(&js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| FileError::NotText(file.name(), error))
+    let text = decode_file(js_sys::Uint8Array::new(&bytes).to_vec()).await;
+    text.map_err(|_| FileError::Unreadable(file.name()))?.map_err(|error| FileError::NotText(file.name(), error))
 }

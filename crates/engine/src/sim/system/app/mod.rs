@@ -121,6 +121,9 @@ pub(super) fn observe(host: &mut dyn Host) {
     with_app(host, |app, host| {
         app.start_with_first_leader(host);
         app.collect_responses(host);
+        if !host.kernel_mut().is_up(ProcessId::Store) {
+            app.abandon_requests(host);
+        }
     });
 }
 
@@ -134,7 +137,7 @@ pub(super) fn run_task(host: &mut dyn Host, ticket: u32) {
         Some(Task::Arrive(attempt) | Task::Deliver(Packet { attempt, answer: None, .. })) => app.arrive(host, attempt),
         Some(Task::Commit(waiting)) => app.commit(host, waiting),
         Some(Task::Deliver(packet @ Packet { attempt, answer: Some(answer), .. })) => {
-            if app.is_awaited(attempt) && host.kernel_mut().is_up(ProcessId::Store) {
+            if app.is_awaited(attempt) {
                 app.receive(host, attempt, answer);
             } else {
                 begin_step(host.kernel_mut(), Note::AppIgnored { request: attempt.request, node: attempt.node });
@@ -237,7 +240,28 @@ impl App {
         self.repeat(kernel, self.config.interval, Task::Issue);
     }
 
+    /// A crashed app forgets its unfinished requests. The time that it is down is no outage of the cluster's.
+    fn abandon_requests(&mut self, host: &dyn Host) {
+        let now = host.sim().now();
+        self.tasks.retain(|&(_, task)| {
+            let request = match task {
+                Task::TimeOut(attempt) => attempt.request,
+                Task::Retry(request) => request,
+                _ => return true,
+            };
+            let state = &mut self.requests[request as usize - 1];
+            state.is_in_doubt |= matches!(task, Task::TimeOut(_));
+            state.confirmed = None;
+            state.finished_at = Some(now);
+            false
+        });
+        self.outages.end_gap(host.sim(), &self.router);
+    }
+
     fn issue(&mut self, kernel: &mut Kernel) {
+        if !kernel.is_up(ProcessId::Store) {
+            return self.repeat(kernel, self.config.interval, Task::Issue);
+        }
         self.router.refresh_old_metadata(kernel, self.config.metadata_max_age);
         self.requests.push(RequestState { issued_at: kernel.now, ..RequestState::default() });
         let request = self.requests.len() as u64;
@@ -262,7 +286,7 @@ impl App {
     fn send(&mut self, kernel: &mut Kernel, request: u64) {
         self.state_mut(request).attempts += 1;
         self.outages.record_attempt(kernel.now);
-        let Some(node) = self.router.pick().filter(|_| kernel.is_up(ProcessId::Store)) else {
+        let Some(node) = self.router.pick() else {
             begin_step(kernel, Note::AppUnrouted { request });
             self.outages.record_unrouted();
             return self.retry(kernel, request);

@@ -143,6 +143,15 @@ impl Outages {
         self.last_confirmer = Some(attempt.node);
     }
 
+    /// Ends any outage without a confirmation, because the app has stopped.
+    pub(super) fn end_gap(&mut self, sim: &dyn Simulation, router: &Router) {
+        if let Some(mut outage) = self.ongoing(sim, router) {
+            outage.period.until = Some(sim.now());
+            self.finished.push(outage);
+        }
+        self.gap = None;
+    }
+
     /// `is_sending` is false once the app has made its last request, after which a gap is no outage.
     pub(crate) fn count(&self, sim: &dyn Simulation, router: &Router, is_sending: bool) -> OutageCount {
         let ended = self.finished.len();
