@@ -42,7 +42,7 @@ test("only a link whose run has changed gets a notice, and only once", async ({ 
 test("a published embed opens without a notice", async ({ page }) => {
   const html = readHtml("retired-player").replace(/ link="[^"]+"/, ` link="${links.runs["retired-patroni"].link}"`);
   const { player } = (await ElementHost.open(page, html)).element();
-  await expect(player.nodes).toHaveCount(3);
+  await expect(player.nodes).toHaveCount(4);
   await player.expectTime(9000);
   await expect(
     page

@@ -2,7 +2,6 @@
 // These tests check structure, numbers and the user's own text, never the app's wording.
 import { load } from "js-yaml";
 import { CodeEditor, TaskList } from "./pages/code_editor.mjs";
-import { TextEditor } from "./pages/files.mjs";
 import { DesignPage } from "./pages/designs.mjs";
 import { LearnIndex } from "./pages/learn.mjs";
 import { PlayPage } from "./pages/play.mjs";
@@ -12,6 +11,7 @@ import { openApp } from "./support/app.mjs";
 import {
   expectHistoryEntry,
   expectRun,
+  expectScenario,
   expectSavedScenes,
   expectSessionWithRedo,
   expectTrainerProgress,
@@ -34,14 +34,6 @@ async function expectCaptions(figure, script) {
     await expect(figure.caption).toHaveText(caption);
   }
   await expect(figure.frame).toHaveCount(0);
-}
-
-/** Checks that the open run has every field of `scenario`. */
-async function expectScenario(page, scenario) {
-  const editor = new TextEditor(page);
-  await editor.open();
-  await expect.poll(async () => load(await editor.field.inputValue())).toMatchObject(scenario);
-  await editor.close();
 }
 
 test.describe("recorded figures", () => {

@@ -1,6 +1,5 @@
 // Recorded figures, links and browser storage from release de7134c9 keep working. See tests/compat/fixtures/README.md.
 // These tests check structure, numbers and the user's own text, never the app's wording.
-import { load } from "js-yaml";
 import { CodeEditor, TaskList } from "./pages/code_editor.mjs";
 import { ComparePage } from "./pages/compare.mjs";
 import { CounterexamplePanel } from "./pages/counterexample.mjs";
@@ -16,10 +15,12 @@ import {
   expectCaptions,
   expectHistoryEntry,
   expectRun,
+  expectScenario,
   expectSavedScenes,
   loadRelease,
   readFixture,
   reloadWith,
+  withCurrentNames,
 } from "./support/compat.mjs";
 import { download } from "./support/files.mjs";
 import { goToRoute, presetStorage } from "./support/navigation.mjs";
@@ -31,14 +32,6 @@ const readExport = (name) => JSON.parse(readFixture(`de7134c9/exported/${name}.j
 
 // With reduced motion, nothing plays by itself.
 test.use({ contextOptions: { reducedMotion: "reduce" } });
-
-/** Checks that the open run has every field of `scenario`. */
-async function expectScenario(page, scenario) {
-  const editor = new TextEditor(page);
-  await editor.open();
-  await expect.poll(async () => load(await editor.field.inputValue())).toMatchObject(scenario);
-  await editor.close();
-}
 
 /** Reads the actions from an export, because the text editor may show unapplied text. */
 async function exportedActions(page) {
@@ -125,7 +118,7 @@ test("a tab keeps its undo groups, unapplied text, logs, history and counterexam
   await test.step("undo groups", async () => {
     // The user dragged two nodes, chose Deliver all twice, and undid once. `actionCounts` has the total after each.
     await play.redo();
-    await expect.poll(() => exportedActions(page)).toMatchObject(actions);
+    await expect.poll(() => exportedActions(page)).toMatchObject(withCurrentNames(actions));
     for (const count of actionCounts.toReversed().slice(1)) {
       await play.press("ControlOrMeta+z");
       await expect.poll(() => exportedActions(page)).toHaveLength(count);

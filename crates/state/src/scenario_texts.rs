@@ -1,7 +1,7 @@
 //! The texts that "Edit as text" remembers: the unapplied draft, and applied texts with the user's comments.
 
 use conclave_engine::playback::Recording;
-use conclave_formats::document::format_scenario_yaml;
+use conclave_formats::document::{format_scenario_yaml, parse_scenario};
 
 pub const MAX_APPLIED_TEXTS: usize = 50;
 
@@ -24,7 +24,7 @@ impl ScenarioTexts {
         let fields: Vec<String> = serde_json::from_str(serialized).unwrap_or_default();
         let draft = <[String; 3]>::try_from(fields).ok().map(|[text, source_run, url]| Draft {
             text,
-            run: if page_url == Some(&url) { format_scenario_yaml(run) } else { source_run },
+            run: if page_url == Some(&url) { format_scenario_yaml(run) } else { in_current_spelling(source_run) },
         });
         ScenarioTexts { applied: Vec::new(), draft }
     }
@@ -63,4 +63,9 @@ impl ScenarioTexts {
         let excess = self.applied.len().saturating_sub(MAX_APPLIED_TEXTS);
         self.applied.drain(..excess);
     }
+}
+
+/// A run's text as this release writes it, because an earlier one may have stored it.
+fn in_current_spelling(text: String) -> String {
+    parse_scenario(&text).map_or(text, |run| format_scenario_yaml(&run))
 }

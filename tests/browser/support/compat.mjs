@@ -1,5 +1,6 @@
 // Loads the data that earlier releases saved, and checks what the app makes of it.
-import { AlertBar } from "../pages/files.mjs";
+import { load } from "js-yaml";
+import { AlertBar, TextEditor } from "../pages/files.mjs";
 import { PracticePage } from "../pages/learn.mjs";
 import { PlayPage } from "../pages/play.mjs";
 import { ScenesPage } from "../pages/teaching.mjs";
@@ -46,6 +47,23 @@ export async function expectRun(page, { ms, crashed }) {
   await expect(play.stage.crashedNodes).toHaveCount(crashed);
   const errors = new AlertBar(page).root.filter({ hasNotText: /diverges from the original|no longer exist/ });
   await expect(errors).toBeHidden();
+}
+
+/** Recorded JSON, with the field names that the app writes today. */
+export const withCurrentNames = (recorded) =>
+  JSON.parse(
+    JSON.stringify(recorded)
+      .replaceAll('"appointed"', '"kafka"')
+      .replaceAll('"wires":', '"network":')
+      .replaceAll('"mend":', '"heal_link":'),
+  );
+
+/** Checks that the open run has every field of `scenario`. */
+export async function expectScenario(page, scenario) {
+  const editor = new TextEditor(page);
+  await editor.open();
+  await expect.poll(async () => load(await editor.field.inputValue())).toMatchObject(withCurrentNames(scenario));
+  await editor.close();
 }
 
 export async function expectSessionWithRedo(page, items, run) {
