@@ -83,7 +83,7 @@ fn name_changed_by(action: &Fault, algorithm: Algorithm) -> Option<&'static str>
     }
 }
 
-/// An action that changes nothing while the disabled rules are `mask`.
+/// An action that is declined as already done while the disabled rules are `mask`.
 fn keep_rules(mask: u64) -> Fault {
     Fault::ChangeSetting(SettingScope::Protocol, DISABLED_RULES_KEY, Value::Count(mask))
 }
@@ -102,11 +102,16 @@ pub(crate) fn drop_from_script(scenario: &mut Scenario) -> Vec<usize> {
             scenario.script.push(entry);
             continue;
         }
-        let has_caption = scenario.captions.iter().any(|caption| caption.position == index + 1);
-        match entries.peek_mut().map(|(_, next)| &mut next.trigger) {
+        let caption = scenario.captions.iter_mut().find(|caption| caption.position == index + 1);
+        let caption = caption.map(|caption| &mut caption.trigger).filter(|it| !matches!(it, Trigger::At(..)));
+        let next = entries.peek_mut().map(|(_, next)| &mut next.trigger).filter(|it| !matches!(it, Trigger::At(..)));
+        match (caption, next) {
             _ if entry.trigger == IMMEDIATELY => {}
-            None | Some(Trigger::At(..)) if !has_caption => {}
-            Some(next) if *next == IMMEDIATELY && !has_caption => *next = entry.trigger,
+            (None, None) => {}
+            (None, Some(next)) if *next == IMMEDIATELY => *next = entry.trigger,
+            (Some(caption), None) if *caption == IMMEDIATELY && matches!(entry.trigger, Trigger::At(..)) => {
+                *caption = entry.trigger;
+            }
             _ => {
                 entry.action = rules.clone();
                 scenario.script.push(entry);

@@ -65,6 +65,7 @@ fn the_other_lines_of_a_script_keep_their_times() {
     let retired = "tune: { track_delays: false }";
     let old = script("{ at: 1s, tune: { track_delays: false, release: false } }");
     assert_eq!(old, script("{ at: 1s, tune: { release: false } }"));
+    assert_eq!(script(&format!("{{ at: 4s, {retired}, caption: Now. }}")), script("{ at: 4s, caption: Now. }"));
     for next in ["when: elected, crash: 1", "after: 1s, crash: 1", "wait: 1s, caption: Later."] {
         let old = script(&format!("{{ at: 4s, {retired} }}, {{ {next} }}"));
         assert_eq!(old, script(&format!("{{ at: 4s, tune: {{ without: [] }} }}, {{ {next} }}")));

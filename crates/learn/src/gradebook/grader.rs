@@ -10,6 +10,7 @@ use super::sheet::{Sheet, SheetRow};
 use super::submissions::IdenticalGroup;
 use super::table::{excerpt, single_line};
 use crate::exercise::submission::SubmissionError;
+use conclave_engine::sim::FencingMode;
 use conclave_text::t;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -211,9 +212,9 @@ impl Grader<'_> {
         });
         let has_failed = verdict.failure.is_some();
         notes.extend(answer.notice(has_failed).map(Note::ChangedRun));
-        let [graded, submitted] = [&run, &answer.run].map(|run| run.scenario.store.fencing.id());
-        if has_failed && graded != submitted {
-            notes.push(Note::ChangedRun(t!("gradebook-note-other-fencing", graded, submitted)));
+        let fencing = [&answer.run, &run].map(|run| run.scenario.store.fencing);
+        if has_failed && fencing == [FencingMode::Auto, FencingMode::On] {
+            notes.push(Note::ChangedRun(t!("gradebook-note-other-fencing").into()));
         }
         GradedAnswer {
             student: student.clone(),

@@ -108,6 +108,9 @@ pub fn for_each_step(algorithm: Algorithm, mut check: impl FnMut(&dyn Simulation
         run(unclean_election(), false, &mut check);
         run(elections_without_an_isr(), false, &mut check);
     }
+    if algorithm.id() == "zab" {
+        run(follower_with_a_newer_epoch(), false, &mut check);
+    }
     if algorithm.id() == "lease" {
         lease_failovers().into_iter().for_each(|scenario| run(scenario, false, &mut check));
     }
@@ -117,6 +120,13 @@ pub fn for_each_step(algorithm: Algorithm, mut check: impl FnMut(&dyn Simulation
             run(scenario, false, &mut check);
         }
     }
+}
+
+/// A server that has accepted a newer epoch than the leader's returns, which random faults rarely bring about.
+fn follower_with_a_newer_epoch() -> Scenario {
+    let text =
+        "{ algorithm: zab, initial: { 1: { accepted_epoch: 9, down: true } }, script: [{ at: 2s, restart: 1 }] }";
+    conclave_formats::document::parse_scenario(text).expect("a valid scenario").scenario
 }
 
 /// The last ISR member crashes before the other broker returns, which random faults rarely bring about.

@@ -1,7 +1,7 @@
 //! Changes settings during a run.
 
 use super::ActionResult;
-use super::refusals::{BAD_VALUE, FIXED_SETTING, UNUSED_SETTING, require};
+use super::refusals::{ALREADY_SET, BAD_VALUE, FIXED_SETTING, UNUSED_SETTING, require};
 use crate::sim::journal::{ConfigKey, Effect};
 use crate::sim::protocol::{Protocol, ProtocolSettings};
 use crate::sim::world::World;
@@ -46,6 +46,7 @@ impl<P: Protocol> World<P> {
             }
             SettingScope::Store => self.change_store_setting(key, value),
             SettingScope::Protocol => {
+                require(!is_rule_mask || self.settings.iter().any(|it| it.value(key) != value), ALREADY_SET)?;
                 for slot in 0..self.settings.len() {
                     self.change_process_setting(slot, key, value, P::Settings::set);
                 }
