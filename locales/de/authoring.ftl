@@ -1,6 +1,7 @@
 authoring-intro = Eine Abbildung ist eine kleine Animation für deine eigene Seite. Sie zeigt diesen Lauf samt deinen Fehlern und mit deinen Bildtexten.
 authoring-needs-play = Eine Abbildung erstellst du auf der Seite „Spielen“. Öffne diesen Lauf dort und wähle dann Teilen > Abbildung.
 authoring-open-in-play = In „Spielen“ öffnen
+authoring-until = Die Abbildung endet bei { $time }, weil "until" in der Datei das festlegt. Spätere Beschriftungen und Aktionen fehlen darin.
 authoring-more = Knoten umbenennen oder Fehler ändern:
 authoring-edit-as-text = Als Text bearbeiten
 
@@ -27,6 +28,7 @@ authoring-caption-exists = Bei { $time } gibt es schon einen Bildtext. Bearbeite
 authoring-caption-at = Bildtext bei { $time }
 authoring-caption-go = Zu { $time } springen
 authoring-caption-delete = Bildtext bei { $time } löschen
+authoring-caption-restore = Gelöschte Beschriftung wiederherstellen
 authoring-caption-deleted = Bildtext gelöscht.
 authoring-caption-cleared = Ab hier kein Bildtext
 authoring-caption-never = Nie

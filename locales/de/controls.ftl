@@ -153,6 +153,7 @@ files-more-errors =
         [one] Es gibt { $count } weiteres Problem.
        *[other] Es gibt { $count } weitere Probleme.
     }
+files-source-left = Diese Einstellung startet einen neuen Lauf ohne deine Szenariodatei. Mit Zurück im Browser kommst du wieder zur Datei.
 files-dismiss = Schließen
 
 ## Runs in this session

@@ -376,7 +376,11 @@ keys-help = Diese Liste anzeigen
 
 ## Text editor
 
-editor-hint = Das ist die Szenariodatei des aktuellen Laufs. Deine Aktionen stehen unter "interventions", und "title" legt die Beschriftung fest. Änderungen werden beim Tippen geprüft. Beim Übernehmen bleibt der aktuelle Zeitpunkt erhalten.
+editor-hint = Deine Aktionen stehen unter "interventions", und "title" legt die Beschriftung fest. Änderungen werden beim Tippen geprüft. Beim Übernehmen bleibt der aktuelle Zeitpunkt erhalten.
+editor-current = Das ist die Datei des aktuellen Laufs.
+editor-draft = Entwurf: Diese Änderungen gelten erst, wenn du sie übernimmst.
+editor-discard = Entwurf verwerfen
+editor-earlier-draft = Früheren Entwurf zurückholen
 editor-label = Szenariodatei dieses Laufs
 editor-apply = Übernehmen
 editor-copy = Kopieren
@@ -606,7 +610,13 @@ faults-nothing-to-undo = Nichts rückgängig zu machen
 files-heading = Szenariodatei
 files-export = Exportieren
 files-import = Importieren
-files-hint = Die exportierte JSON-Datei enthält alle deine Aktionen und läuft auch in conclave-cli. Zum Importieren kannst du eine Datei auch einfach auf die Seite ziehen.
+files-hint = Die exportierte Datei enthält alle deine Aktionen und läuft auch mit conclave-cli. Zum Importieren ziehst du eine Datei an eine beliebige Stelle der Seite.
+files-imported-with-warnings =
+    { $name } wurde mit { $count ->
+        [one] einer Warnung
+       *[other] { $count } Warnungen
+    } importiert.
+files-draft-left-out = Dieser Export enthält deinen Entwurf aus dem Texteditor nicht. Übernimm oder exportiere den Entwurf dort.
 files-link-length = Auch die URL dieser Seite enthält den Lauf. Sie ist { $length } Zeichen lang.
 files-link-too-long = Der Link zu diesem Lauf ist { $length } Zeichen lang. Manche Chat-Apps kürzen Links nach { $limit } Zeichen. Exportiere deshalb besser eine Datei.
 files-history-heading = Bisheriger Ereignisverlauf

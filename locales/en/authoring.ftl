@@ -3,6 +3,7 @@
 authoring-intro = A figure is a small animation for your own page. It replays this run, including the faults that you injected, with your captions.
 authoring-needs-play = You can write a figure on the Play page. Open this run there, and then choose Share > Figure.
 authoring-open-in-play = Open in Play
+authoring-until = The figure ends at { $time }, because the file's "until" says so. It leaves out later captions and actions.
 authoring-more = To rename nodes or change the faults:
 authoring-edit-as-text = Edit as text
 
@@ -35,6 +36,7 @@ authoring-caption-exists = There is already a caption at { $time }. Edit it belo
 authoring-caption-at = Caption at { $time }
 authoring-caption-go = Go to { $time }
 authoring-caption-delete = Delete the caption at { $time }
+authoring-caption-restore = Restore the deleted caption
 authoring-caption-deleted = Deleted the caption.
 authoring-caption-cleared = No caption from here on
 # Replaces the time of a caption that never appears in this run.

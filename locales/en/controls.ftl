@@ -163,6 +163,7 @@ files-more-errors =
         [one] There is { $count } more problem.
        *[other] There are { $count } more problems.
     }
+files-source-left = This setup starts a new run without your scenario file. The browser's Back button returns to the file.
 files-dismiss = Dismiss
 
 ## Runs in this session

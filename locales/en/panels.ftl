@@ -386,7 +386,11 @@ keys-help = Show this list
 
 ## Text editor
 
-editor-hint = This is the scenario file for the current run. Your actions are listed under "interventions", and "title" sets the caption. Edits are validated as you type. Applying your edits doesn't change the playback position.
+editor-hint = Your actions are listed under "interventions", and "title" sets the caption. Edits are validated as you type. Applying your edits doesn't change the playback position.
+editor-current = This is the file for the current run.
+editor-draft = Draft: the run doesn't have these edits until you apply them.
+editor-discard = Discard draft
+editor-earlier-draft = Restore earlier draft
 editor-label = Scenario file for this run
 editor-apply = Apply
 editor-copy = Copy
@@ -619,7 +623,13 @@ faults-nothing-to-undo = Nothing to undo
 files-heading = Scenario file
 files-export = Export
 files-import = Import
-files-hint = The exported JSON file includes all your actions and can also be run with conclave-cli. To import a file, drop it anywhere on the page.
+files-hint = The exported file includes all your actions and can also be run with conclave-cli. To import a file, drop it anywhere on the page.
+files-imported-with-warnings =
+    Imported { $name } with { $count ->
+        [one] a warning
+       *[other] { $count } warnings
+    }.
+files-draft-left-out = This export leaves out your draft in Edit as text. Apply or export the draft there.
 files-link-length = This page's URL also encodes the run. The URL is { $length } characters long.
 files-link-too-long = The link to this run is { $length } characters long. Some chat apps truncate links longer than { $limit } characters, so export a file instead.
 files-history-heading = Event history so far

@@ -7,7 +7,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::playback::player::Moment;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::{Micros, Simulation};
-use conclave_formats::document::{duration_to_string, format_scenario_json_until, parse_duration};
+use conclave_formats::document::{duration_to_string, format_scenario_json, parse_duration};
 use conclave_formats::replay::ReplayError;
 use conclave_formats::syntax::append_json_line;
 use conclave_formats::{RunSource, RunSourceError};
@@ -74,7 +74,11 @@ pub fn run(args: &RunArgs) -> ExitCode {
         Err(error) => return report_errors(&[error]),
     };
     if args.document {
-        let format = |recording| format_scenario_json_until(&with_seed(recording, args), source.until_for_file());
+        let format = |recording| {
+            let mut recording = with_seed(recording, args);
+            recording.scenario.until = source.until_for_file();
+            format_scenario_json(&recording)
+        };
         return args.output.print(source.recordings.iter().map(format).collect::<String>());
     }
     let runs = match plan_runs(&source, args) {

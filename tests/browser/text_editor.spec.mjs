@@ -1,8 +1,8 @@
 // "Edit as text": the run as a scenario file that is validated while the user types.
-import { TextEditor, fitsWidth } from "./pages/files.mjs";
+import { FilesDialog, TextEditor, fitsWidth } from "./pages/files.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { openApp } from "./support/app.mjs";
-import { paste } from "./support/files.mjs";
+import { download, paste } from "./support/files.mjs";
 import { checkScreens, showOn } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -78,15 +78,33 @@ test("errors are marked at their lines, and unapplied text is kept", async ({ pa
   await expect(editor.field, "a new line keeps the indentation").toHaveValue(/\n {2}- $/m);
 });
 
-test("unapplied text survives a reload", async ({ page }) => {
-  const [play, editor] = [new PlayPage(page), new TextEditor(page)];
-  const text = "algorithm: raft\nnodes: 3 # not yet\n";
+test("a draft survives a reload and an import, and the imported file comes back as written", async ({ page }) => {
+  const [play, editor, files] = [new PlayPage(page), new TextEditor(page), new FilesDialog(page)];
+  const draft = "algorithm: raft\nnodes: 4 # not yet\n";
+  const file = "# Mine\nalgorithm: raft\nnodes: 3\nfirst_leader: 2\nscript:\n  - { at: 1s, restart: 1 }\nuntil: 2s\n";
   await editor.open();
-  await editor.field.fill(text);
+  await editor.field.fill(draft);
   await play.reload();
+  await files.open();
+  await expect(files.root).toContainText("This export leaves out your draft");
+  await files.close();
   await editor.open();
-  await expect(editor.field).toHaveValue(text);
+  await expect(editor.draftMark).toBeVisible();
+  expect((await download(editor.export)).text).toBe(draft);
   await expect(play.stage.nodes).toHaveCount(5);
+
+  const upload = { name: "mine.yaml", mimeType: "text/plain", buffer: Buffer.from(file) };
+  await editor.root.locator("input[type=file]").setInputFiles(upload);
+  await expect(editor.field).toHaveValue(file);
+  await expect(editor.warnings).toContainText(["Line 6"]);
+  await expect(editor.draftMark).toBeHidden();
+  await play.reload();
+  await files.open();
+  expect(await download(files.exportRun)).toMatchObject({ name: expect.stringMatching(/\.yaml$/), text: file });
+  await files.close();
+  await editor.open();
+  await editor.earlierDraft.click();
+  await expect(editor.field).toHaveValue(draft);
 });
 
 test("a pasted scenario is imported, or opens in the editor if it has errors", async ({ page }) => {

@@ -1,6 +1,7 @@
 //! Turns a run from the web app into a figure, and edits its captions.
 
-use crate::document::scenario_to_json;
+use crate::document::scenario::writer::file_to_json;
+use crate::document::scenario_text;
 use crate::syntax::to_yaml;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Recording, SeekTarget, UserAction, last_action_time};
@@ -113,14 +114,15 @@ pub fn remove_caption(scenario: &mut Scenario, index: usize, times: &[Option<Mic
     }
 }
 
-/// The figure as the text of a scenario file.
-pub fn figure_text(figure: &Recording) -> String {
-    to_yaml(&scenario_to_json(figure))
+/// The figure as the text of a scenario file. If it was made from the file `source`, it keeps that file's wording.
+pub fn figure_text(figure: &Recording, source: Option<&str>) -> String {
+    source.map_or_else(|| to_yaml(&file_to_json(figure)), |source| scenario_text(figure, source))
 }
 
 /// A Markdown code block for the text of a scenario file.
 pub fn code_block(text: &str) -> String {
     let longest_run = text.split(|c| c != '`').map(str::len).max().unwrap_or(0);
     let fence = "`".repeat(longest_run.max(2) + 1);
-    format!("{fence}conclave\n{text}{fence}\n")
+    let newline = if text.ends_with('\n') { "" } else { "\n" };
+    format!("{fence}conclave\n{text}{newline}{fence}\n")
 }

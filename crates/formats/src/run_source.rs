@@ -116,7 +116,8 @@ impl RunSource {
     /// # Errors
     /// The document is invalid or isn't a scenario.
     pub fn from_json(json: &Json) -> Result<RunSource, Vec<DocumentError>> {
-        let ScenarioFile { recording, until, warnings } = scenario_file_from_json(json)?;
+        let ScenarioFile { recording, warnings } = scenario_file_from_json(json)?;
+        let until = recording.scenario.until;
         let url = share_url(&recording, until.unwrap_or(0));
         Ok(RunSource { url, until, warnings, ..RunSource::new(vec![recording]) })
     }
@@ -125,16 +126,18 @@ impl RunSource {
     pub fn choices(&self) -> Option<Choices> {
         let choices = self.recordings[0].scenario.choices()?;
         let site = self.url.split('#').next().unwrap_or_default();
-        let option = |label: &String, recording: Recording, until: Option<Micros>| {
+        let option = |label: &String, recording: Recording| {
+            let until = recording.scenario.until;
             let url = format!("{site}{}", share_url(&recording, until.unwrap_or(0)));
             (label.clone(), RunSource { url, until, view: self.view.clone(), ..RunSource::new(vec![recording]) })
         };
         let others = choices.others.iter();
         let mut options: Vec<_> =
-            others.map(|other| option(&other.label, Recording::new(other.scenario.clone()), other.until)).collect();
+            others.map(|other| option(&other.label, Recording::new(other.scenario.clone()))).collect();
         let mut default = self.recordings[0].clone();
         default.scenario.figure.get_or_insert_default().choices = None;
-        options.insert(choices.default_index, option(&choices.default_label, default, self.figure_end()));
+        default.scenario.until = self.figure_end();
+        options.insert(choices.default_index, option(&choices.default_label, default));
         Some(Choices { label: choices.label.clone(), default: choices.default_index, options })
     }
 
@@ -237,7 +240,7 @@ impl RunSource {
     /// run if the default duration would stop short of it.
     pub fn until_for_file(&self) -> Option<Micros> {
         let is_late = |at: &Micros| *at > DEFAULT_RUN_DURATION;
-        self.until.or(match self.requested_end() {
+        self.recordings[0].scenario.until.or(self.until).or(match self.requested_end() {
             Some(SeekTarget::At(at) | SeekTarget::Moment(Moment { at, .. })) => Some(at).filter(is_late),
             _ => None,
         })
@@ -281,7 +284,7 @@ impl RunSource {
         let is_from_file =
             |link: &&ShareLink| link.replay_checks.is_empty() && self.recordings[0].scenario.is_narrated();
         let in_link = self.link.as_ref().filter(is_from_file).map(|link| link.moment.at).filter(|&at| at > 0);
-        self.view.stop.or(self.until).or(in_link)
+        self.view.stop.or(self.until).or(self.recordings[0].story_end()).or(in_link)
     }
 }
 

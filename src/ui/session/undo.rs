@@ -45,8 +45,8 @@ impl Session {
     }
 
     /// Replaces the run with an edited one, paused at the same position. Returns whether it got there.
-    pub fn apply_edit(self, edited: &Recording) -> Result<bool, ScenarioError> {
-        autosave::with_history_entry(self, || self.change(|run| run.apply_edit(edited)))
+    pub fn apply_edit(self, edited: &Recording, text: &str) -> Result<bool, ScenarioError> {
+        autosave::with_history_entry(self, || self.change(|run| run.apply_edit(edited, text)))
     }
 }
 

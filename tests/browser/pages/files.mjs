@@ -58,6 +58,9 @@ export class TextEditor {
     this.status = this.root.getByRole("status");
     this.apply = this.root.getByRole("button", { name: "Apply" });
     this.undo = this.root.getByRole("button", { name: "Undo" });
+    this.export = this.root.getByRole("button", { name: "Export" });
+    this.draftMark = this.root.getByText(/^Draft:/);
+    this.earlierDraft = this.root.getByRole("button", { name: "Restore earlier draft" });
   }
 
   goToLine = (number) => this.root.getByRole("button", { name: `Line ${number}` });

@@ -27,6 +27,11 @@ impl Recording {
         Recording { scenario, actions: Vec::new() }
     }
 
+    /// The scenario's `until`, unless the user has continued the story by acting after that time.
+    pub fn story_end(&self) -> Option<Micros> {
+        self.scenario.until.filter(|&until| self.actions.iter().all(|action| action.at < until))
+    }
+
     /// The scenario with the user's setting changes applied, and without its script, texts and figure.
     pub fn tuned_scenario(&self) -> Scenario {
         let mut scenario =

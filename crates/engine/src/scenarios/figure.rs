@@ -81,8 +81,6 @@ pub struct FigureChoices {
 pub struct FigureOption {
     pub label: String,
     pub scenario: Scenario,
-    /// Where the option's story ends, if its author says so.
-    pub until: Option<Micros>,
 }
 
 /// The one action that a figure offers its reader.
@@ -181,9 +179,9 @@ impl Scenario {
         self.app.is_none() && self.app_routing().is_some() && actions.any(Fault::is_write)
     }
 
-    /// Removes the captions and the figure, for a run that is no longer the one that they describe.
+    /// Removes the captions, the figure and the end, for a run that is no longer the one that they describe.
     pub fn clear_figure(&mut self) {
-        (self.captions, self.figure) = (Vec::new(), None);
+        (self.captions, self.figure, self.until) = (Vec::new(), None, None);
     }
 
     pub fn button_actions(&self) -> &[Fault] {

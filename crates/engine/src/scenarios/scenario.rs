@@ -6,7 +6,7 @@ use super::script::{Entry, Trigger};
 use crate::sim::MAX_NODES;
 use crate::sim::{
     AppConfig, ClusterLabels, DISABLED_RULES_KEY, DataValue, DiskConfig, Fault, FencingMode, FieldKind, Job,
-    LinkConfig, MAX_ATTEMPTS_PER_SECOND, MILLISECOND, NetworkConfig, PauseConfig, ProcessId, Routing, Settings,
+    LinkConfig, MAX_ATTEMPTS_PER_SECOND, MILLISECOND, Micros, NetworkConfig, PauseConfig, ProcessId, Routing, Settings,
     Simulation, StoreConfig, Target, Topology, ValidationError, Value, WorkloadConfig, is_system_loaded,
 };
 
@@ -40,6 +40,8 @@ pub struct Scenario {
     /// The captions in the script, in the order in which they are written.
     pub captions: Vec<Caption>,
     pub figure: Option<Figure>,
+    /// Where the story ends, if its author says so. The simulation can run on past it.
+    pub until: Option<Micros>,
 }
 
 /// Overrides for the initial state of one process.
@@ -128,6 +130,7 @@ impl Scenario {
             script: Vec::new(),
             captions: Vec::new(),
             figure: None,
+            until: None,
         }
     }
 

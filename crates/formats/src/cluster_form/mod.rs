@@ -7,6 +7,7 @@ mod delays;
 mod ids;
 mod logs;
 mod patroni;
+mod saved;
 mod service;
 
 use crate::timeout_setting::timeout_field;
@@ -16,6 +17,8 @@ use conclave_engine::sim::{
     Field, Job, MILLISECOND, Micros, NetworkConfig, NodeSet, ProcessId, Settings, Topology, Value, field_by_id,
 };
 use conclave_text::{Words, t};
+use saved::{SavedProcess, read_setting_id};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 pub use build::FormProblem;
@@ -23,24 +26,26 @@ pub use patroni::{PATRONI_MODES, PATRONI_NODE_SETTINGS};
 
 const HEARTBEAT_SETTINGS: [&str; 2] = ["heartbeat", "beat"];
 
-/// A field of the form. Regions are identified by their index.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+type SettingId = &'static str;
+
+/// A field of the form. Regions are identified by their index. Session storage holds the variants' names.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum FormInput {
     /// The name of a node or of the store.
-    Name(ProcessId),
-    Id(ProcessId),
+    Name(#[serde(with = "SavedProcess")] ProcessId),
+    Id(#[serde(with = "SavedProcess")] ProcessId),
     /// The terms of the entries that a node starts with.
-    Log(ProcessId),
+    Log(#[serde(with = "SavedProcess")] ProcessId),
     ServiceName,
     RegionName(usize),
     /// The number of the service's members in a region.
     ServiceMembers(usize),
     /// The setting with this ID, for all nodes.
-    Setting(&'static str),
-    NodeSetting(ProcessId, &'static str),
+    Setting(#[serde(deserialize_with = "read_setting_id")] SettingId),
+    NodeSetting(#[serde(with = "SavedProcess")] ProcessId, #[serde(deserialize_with = "read_setting_id")] SettingId),
     /// The timeout of every node that doesn't have its own.
     Timeout,
-    NodeTimeout(ProcessId),
+    NodeTimeout(#[serde(with = "SavedProcess")] ProcessId),
     Heartbeat,
     /// Whether messages travel over TCP.
     Tcp,
@@ -53,9 +58,9 @@ pub enum FormInput {
     /// Twice the `RegionDelay`. Typing in either field updates the other.
     RoundTrip(usize, usize),
     /// The one-way delay in both directions of a link, lower ID first.
-    Link(ProcessId, ProcessId),
+    Link(#[serde(with = "SavedProcess")] ProcessId, #[serde(with = "SavedProcess")] ProcessId),
     /// The delay in one direction of a link whose directions differ.
-    DirectedLink(ProcessId, ProcessId),
+    DirectedLink(#[serde(with = "SavedProcess")] ProcessId, #[serde(with = "SavedProcess")] ProcessId),
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -118,15 +123,18 @@ impl ClusterForm {
 
     /// Records what the user has typed.
     pub fn set(&mut self, input: FormInput, text: &str) {
-        let value = self
-            .field(input)
-            .and_then(|field| parse_setting_input(field.kind, text).filter(|&value| field.accepts_input(value)));
+        let value = self.parse(input, text);
         self.entries.insert(input, Entry { text: text.into(), value });
         match input {
             FormInput::RegionDelay(a, b) => self.set_value(FormInput::RoundTrip(a, b), value.map(delays::double)),
             FormInput::RoundTrip(a, b) => self.set_value(FormInput::RegionDelay(a, b), value.map(delays::halve)),
             _ => {}
         }
+    }
+
+    fn parse(&self, input: FormInput, text: &str) -> Option<Value> {
+        let field = self.field(input)?;
+        parse_setting_input(field.kind, text).filter(|&value| field.accepts_input(value))
     }
 
     /// The setting whose values a field takes. `None` for a name, or if the algorithm has no such setting.

@@ -34,7 +34,7 @@ pub fn parse_document_with<T>(
 }
 
 /// Removes the fields that are meant for other tools or only hold YAML anchors: `$schema` and `x-...`, at any depth.
-fn remove_extension_fields(json: &mut Json) {
+pub(super) fn remove_extension_fields(json: &mut Json) {
     match &mut json.value {
         Value::Map(members) => {
             members.retain(|member| member.name != "$schema" && !member.name.starts_with("x-"));

@@ -29,7 +29,6 @@ pub struct ScenarioDocument {
     /// The node that must win the first election. The parser turns it into a seed, so it is never written.
     #[serde(default, skip_serializing_if = "is_default")]
     pub first_leader: Json,
-    /// Where the CLI stops the run, and where a link to it opens. It is not part of the `Recording`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub until: Option<DurationValue>,
     #[serde(default, skip_serializing_if = "is_default")]

@@ -9,7 +9,7 @@ use super::scenario::action_parser::ActionContext;
 use super::scenario::choices::{ChoiceDocuments, expand_choices, find_choices};
 use super::scenario::initial_state::path_as_written;
 use super::scenario::targets::{find_target, processes_of};
-use super::scenario::{line_at_path, scenario_from_json, until_field};
+use super::scenario::{line_at_path, scenario_from_json};
 use super::story_warnings::{StoryPlanner, button_warnings, label_warnings, outcome_warnings, script_warnings};
 use super::units::duration_to_string;
 use crate::id_rules::{ids_suggested_by_names, join_numbers};
@@ -35,15 +35,13 @@ pub fn validate_scenario(text: &str) -> Result<(Recording, Vec<DocumentError>), 
 ///
 /// # Errors
 /// Fails if the document is invalid or isn't a scenario.
-pub fn parse_scenario_file(text: &str) -> Result<ScenarioFile, Vec<DocumentError>> {
+pub fn parse_scenario_file(text: &str) -> Result<Recording, Vec<DocumentError>> {
     parse_document_with(text, file_without_warnings)
 }
 
 /// The contents of a valid scenario file.
-pub struct ScenarioFile {
+pub(crate) struct ScenarioFile {
     pub recording: Recording,
-    /// The value of the `until` field.
-    pub until: Option<Micros>,
     pub warnings: Vec<DocumentError>,
 }
 
@@ -51,17 +49,15 @@ pub(crate) fn scenario_file_from_json(json: &Json) -> Result<ScenarioFile, Vec<D
     if DocumentKind::detect(json) == Some(DocumentKind::Experiment) {
         experiment_from_json(json)?;
     }
-    let file = file_without_warnings(json)?;
-    Ok(ScenarioFile { warnings: collect_warnings(&file.recording, json), ..file })
+    let recording = file_without_warnings(json)?;
+    Ok(ScenarioFile { warnings: collect_warnings(&recording, json), recording })
 }
 
-fn file_without_warnings(json: &Json) -> Result<ScenarioFile, Vec<DocumentError>> {
+fn file_without_warnings(json: &Json) -> Result<Recording, Vec<DocumentError>> {
     if let Some(kind) = DocumentKind::detect(json).filter(|&kind| kind != DocumentKind::Scenario) {
         return Err(vec![DocumentError::at_line(1, kind.explanation())]);
     }
-    let recording = scenario_from_json(json)?;
-    let until = until_field(option_documents(json).as_ref().map_or(json, |it| &it.options[it.default_index].1));
-    Ok(ScenarioFile { recording, until, warnings: Vec::new() })
+    scenario_from_json(json)
 }
 
 fn option_documents(json: &Json) -> Option<ChoiceDocuments> {

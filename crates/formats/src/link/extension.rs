@@ -7,7 +7,7 @@ use super::base64_checksum::MAX_LINK_CHARS;
 use super::codec::{Decoder, Encoder};
 use super::figure::{read_captions, read_choices, read_figure, write_captions, write_choices, write_figure};
 use super::scenario::builtin_with_same_texts;
-use super::values::{apply_settings, changed_settings, read_settings, write_settings};
+use super::values::{apply_settings, changed_settings, read_duration, read_settings, write_duration, write_settings};
 use conclave_engine::scenarios::{MAX_NODES, Scenario};
 use conclave_engine::sim::{ClusterLabels, MAX_NODE_ID, Region};
 use conclave_text::builtin_caption;
@@ -17,6 +17,7 @@ const REGIONS_TAG: u8 = 1;
 const CAPTIONS_TAG: u8 = 2;
 const FIGURE_TAG: u8 = 3;
 const CHOICES_TAG: u8 = 4;
+const UNTIL_TAG: u8 = 5;
 /// Sections with this tag or a higher one change the run, so a build that doesn't know one must reject the link. It
 /// skips unknown sections with lower tags, which only change how the run is shown.
 const FIRST_REQUIRED_TAG: u8 = 128;
@@ -70,6 +71,11 @@ pub fn sections_for(scenario: &Scenario) -> Vec<Section> {
         let mut encoder = Encoder::default();
         write_choices(choices, &mut encoder);
         sections.push((CHOICES_TAG, encoder.bytes));
+    }
+    if let Some(until) = scenario.until {
+        let mut encoder = Encoder::default();
+        write_duration(until, &mut encoder);
+        sections.push((UNTIL_TAG, encoder.bytes));
     }
     if regions.iter().any(|region| !region.members.is_empty()) {
         let mut encoder = Encoder::default();
@@ -150,6 +156,7 @@ fn read_sections(scenario: &mut Scenario, allows_choices: bool, decoder: &mut De
             }
             CAPTIONS_TAG => scenario.captions = read_captions(&mut section),
             FIGURE_TAG => scenario.figure = Some(read_figure(&mut section)),
+            UNTIL_TAG => scenario.until = Some(read_duration(&mut section)).filter(|&until| until > 0),
             CHOICES_TAG if allows_choices => {
                 match (&mut scenario.figure, read_choices(scenario.algorithm, &mut section)) {
                     (Some(figure), Some(choices)) => figure.choices = Some(choices),

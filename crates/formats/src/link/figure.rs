@@ -8,7 +8,7 @@ use super::scenario::{MAX_ENTRIES, read_algorithm, read_scenario, read_trigger, 
 use super::values::{read_duration, write_duration};
 use crate::figure_rules::MAX_OPTIONS;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::scenarios::{Caption, Figure, FigureButton, FigureChoices, FigureOption, StageLayer};
+use conclave_engine::scenarios::{Caption, Figure, FigureButton, FigureChoices, FigureOption, Scenario, StageLayer};
 
 pub fn write_captions(captions: &[Caption], encoder: &mut Encoder) {
     encoder.write_list(captions, |caption, encoder| {
@@ -60,9 +60,9 @@ pub fn write_choices(choices: &FigureChoices, encoder: &mut Encoder) {
     encoder.write_varint(choices.default_index as u64);
     encoder.write_list(&choices.others, |option, encoder| {
         encoder.write_str(&option.label);
-        write_duration(option.until.unwrap_or(0), encoder);
+        write_duration(option.scenario.until.unwrap_or(0), encoder);
         write_scenario(&option.scenario, encoder);
-        write_extension(&sections_for(&option.scenario), encoder);
+        write_extension(&sections_for(&Scenario { until: None, ..option.scenario.clone() }), encoder);
     });
 }
 
@@ -75,7 +75,8 @@ pub fn read_choices(algorithm: Algorithm, decoder: &mut Decoder<'_>) -> Option<F
         let own_algorithm = read_algorithm(decoder).filter(|own| own.code() == algorithm.code())?;
         let mut scenario = read_scenario(own_algorithm, decoder)?;
         read_option_extension(&mut scenario, decoder);
-        Some(FigureOption { label, scenario, until: Some(until).filter(|&until| until > 0) })
+        scenario.until = Some(until).filter(|&until| until > 0);
+        Some(FigureOption { label, scenario })
     });
     let others: Vec<FigureOption> = others.into_iter().collect::<Option<_>>()?;
     (default_index <= others.len()).then_some(FigureChoices { label, default_label, default_index, others })

@@ -57,6 +57,7 @@
 //! - Tag 4, Choices: The label, the default option's label and its index, and a list of the other options. Each holds
 //!   its label, its `until` time or 0, a scenario and that scenario's extension. The enclosing scenario is the default
 //!   option.
+//! - Tag 5, Until: The scenario's `until` time.
 //! - Tag 128, Service members: One set of members per region.
 //! - Tag 129, IDs: A list with one ID per node.
 //! - Tag 130, App: The settings that differ from the defaults.

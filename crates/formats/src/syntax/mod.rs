@@ -7,6 +7,7 @@ mod json_parser;
 pub mod json_pretty;
 pub mod parser;
 mod pasted_text;
+mod text_update;
 mod unicode;
 pub(crate) mod url_tokenizer;
 mod yaml_parser;
@@ -15,6 +16,7 @@ mod yaml_writer;
 
 pub use json_compact::OrderedMap;
 pub use json_compact::{RawNumber, append_json_line, to_json_line};
-pub(crate) use pasted_text::extract_fenced_block;
+pub(crate) use pasted_text::{extract_fenced_block, unwrap_pasted_text};
+pub(crate) use text_update::update_text;
 pub use unicode::{NotUnicode, decode_text};
 pub(crate) use yaml_writer::to_yaml;

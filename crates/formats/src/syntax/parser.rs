@@ -101,7 +101,7 @@ fn parse_json_like(text: &str) -> Result<Json, SyntaxError> {
 }
 
 /// The first character after any whitespace and comments.
-fn first_significant_char(text: &str) -> Option<char> {
+pub(crate) fn first_significant_char(text: &str) -> Option<char> {
     let mut rest = text.trim_start();
     loop {
         let comment = match rest.get(..2) {

@@ -15,7 +15,7 @@ pub fn to_yaml(json: &Json) -> String {
     }
 }
 
-fn format_top_level_field(member: &Member) -> String {
+pub(super) fn format_top_level_field(member: &Member) -> String {
     let key = format_key(&member.name);
     let inline = format_inline(&member.json);
     match &member.json.value {
@@ -49,7 +49,7 @@ fn format_block(key: &str, text: &str) -> Option<String> {
     (is_printable && parse(&block).ok()?.member(key)?.json.as_str() == Ok(text)).then_some(block)
 }
 
-fn format_inline(json: &Json) -> String {
+pub(super) fn format_inline(json: &Json) -> String {
     match &json.value {
         Value::Null => "null".into(),
         Value::Bool(flag) => flag.to_string(),

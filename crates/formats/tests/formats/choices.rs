@@ -5,7 +5,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::FigureOption;
 use conclave_engine::sim::SECOND;
 use conclave_formats::RunSource;
-use conclave_formats::document::{format_scenario_json_until, parse_scenario};
+use conclave_formats::document::{format_scenario_json, parse_scenario};
 use conclave_formats::link::ShareLink;
 
 const BASE: &str = "algorithm: raft, nodes: 3, network: { latency: 30ms, loss: 1% }, script: [{ at: 1s, crash: 1 }]";
@@ -52,7 +52,7 @@ fn every_option_survives_files_and_links() {
     ] {
         let source = RunSource::parse(&with_options(listed)).expect("valid");
         assert_round_trips(&source.recordings[0]);
-        let written = format_scenario_json_until(&source.recordings[0], source.until);
+        let written = format_scenario_json(&source.recordings[0]);
         for text in [&written, &source.url] {
             assert_eq!(options(&RunSource::parse(text).expect("valid")), options(&source), "{text}");
         }

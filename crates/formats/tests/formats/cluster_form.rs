@@ -4,8 +4,8 @@ use crate::names::{assert_round_trips, parse, run};
 use conclave_engine::scenarios::Layout;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_engine::sim::Job;
 use conclave_engine::sim::ProcessId::{Node, Store};
+use conclave_engine::sim::{Job, NodeSet};
 use conclave_formats::FormInput::{
     DefaultDelay, DirectedLink, Link, LocalDelay, Name, NodeTimeout, RegionDelay, RegionName, RoundTrip, Timeout,
 };
@@ -153,5 +153,26 @@ fn tcp_can_be_turned_on_and_off() {
         let setup = form.build().expect("a valid form");
         assert_eq!(setup.scenario.resolved_network().is_tcp(), !was_tcp);
         assert_round_trips(&setup.recording());
+    }
+}
+
+#[test]
+fn a_saved_form_comes_back_only_for_the_run_that_it_was_typed_for() {
+    let patroni = Setup::default_for(Algorithm::by_id("lease").unwrap()).with_preset("patroni");
+    let marked = [NodeSet::up_to(2)];
+    for setup in Algorithm::all().map(Setup::default_for).chain([patroni]) {
+        let origin = ClusterForm::new(&setup);
+        let mut form = origin.clone();
+        form.set_node_count(7);
+        form.set_layout(Layout::ALL[1]);
+        form.add_region();
+        form.set(Name(Node(2)), "Zürich \"2\"");
+        form.set(Timeout, "not a time");
+        form.set(RoundTrip(0, 1), "90 ms");
+        form.set(FormInput::NodeSetting(Node(1), "lag"), "3");
+        form.set_checked(FormInput::Tcp, !form.is_checked(FormInput::Tcp));
+        let saved = form.save(&origin, &marked);
+        assert_eq!(origin.restore(&saved), Some((form, marked.into())));
+        assert_eq!(ClusterForm::new(&setup.with_seed(99)).restore(&saved), None);
     }
 }

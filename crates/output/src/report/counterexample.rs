@@ -11,7 +11,7 @@ use conclave_engine::sim::{
 };
 use conclave_formats::DEFAULT_RUN_DURATION;
 use conclave_formats::counterexample::{Consequence, Counterexample, Harm, HarmView, RuleStep};
-use conclave_formats::document::format_scenario_json_until;
+use conclave_formats::document::format_scenario_json;
 use conclave_text::headline::{describe_violation, headline};
 use conclave_text::messages::search;
 use conclave_text::{EventLine, Topic, Words, describe_event, message_kind, t, with_names};
@@ -129,7 +129,9 @@ impl CounterexampleReport {
 
     /// The counterexample as a scenario file. If the outcome comes after the default duration, the file says when.
     pub fn to_scenario_file(&self) -> String {
-        format_scenario_json_until(&self.recording, Some(self.end).filter(|&end| end > DEFAULT_RUN_DURATION))
+        let mut recording = self.recording.clone();
+        recording.scenario.until = Some(self.end).filter(|&end| end > DEFAULT_RUN_DURATION);
+        format_scenario_json(&recording)
     }
 
     /// The lines that explain `step` if it is the one at which a disabled rule would have applied, and otherwise none.

@@ -105,6 +105,11 @@ fn press_button(recording: &Recording, at: Micros) -> Result<Recording, RecordEr
             let reason = Words::for_algorithm(recording.scenario.algorithm.id()).name("reason", reason.0);
             Err(RecordError::ButtonHasNoEffect { at, reason })
         }
-        _ => Ok(player.recording().clone()),
+        _ => {
+            // The press continues the story past its `until`.
+            let mut pressed = player.recording().clone();
+            pressed.scenario.until = None;
+            Ok(pressed)
+        }
     }
 }

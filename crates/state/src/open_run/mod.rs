@@ -18,6 +18,7 @@ mod pacing;
 mod playback;
 mod saving;
 mod seeking;
+mod source;
 mod step_commands;
 mod step_mode;
 mod story;
@@ -43,12 +44,15 @@ use conclave_render::story::{Hold, default_speed};
 use conclave_text::headline::{Describe, Headline, headline};
 use conclave_text::{Words, t};
 use frame_throttle::FrameThrottle;
+use std::rc::Rc;
 use step_mode::StepMode;
 use undo_groups::UndoGroups;
 
 pub struct OpenRun {
     player: Player,
     setup: Setup,
+    /// The scenario file that the run came from, as the user wrote it.
+    source: Option<Rc<str>>,
     generation: u32,
     restart_count: u32,
     is_own_run: bool,
@@ -82,6 +86,7 @@ impl OpenRun {
             player: new_player(&setup),
             speed: default_speed(&setup),
             setup,
+            source: None,
             generation: 0,
             restart_count: 0,
             is_own_run: false,
@@ -192,7 +197,9 @@ impl OpenRun {
     pub fn replay_variant(&mut self, recording: Recording, from: Micros) {
         let setup = Setup { scenario: recording.scenario.clone(), builtin: self.setup.builtin };
         let Ok(player) = Player::new(recording) else { return };
+        let source = self.source.take();
         self.replace_run(player, setup);
+        self.source = source;
         self.seek(from);
     }
 
@@ -215,6 +222,7 @@ impl OpenRun {
     fn replace_run(&mut self, player: Player, setup: Setup) {
         self.player = player;
         self.step_mode.is_on |= self.is_at_steps();
+        self.keep_source_for(&setup.scenario);
         self.setup = setup;
         self.generation += 1;
         self.is_own_run = true;

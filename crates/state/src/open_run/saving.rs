@@ -6,12 +6,16 @@ use conclave_engine::playback::{Branch, Recording};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::Changes;
 use conclave_formats::link::{ShareLink, SharedRun};
+use std::rc::Rc;
 
 /// Prefix of the line that holds the redo stack.
 const UNDONE_PREFIX: &str = "undone\t";
 
 /// Prefix of the line that lists the actions to undo together.
 const GROUPS_PREFIX: &str = "groups\t";
+
+/// Prefix of each line of the scenario file that the run came from.
+const SOURCE_PREFIX: &str = "source\t";
 
 /// The saved speed of a run that plays at Auto and stops at its key moments.
 const AUTO_WITH_HOLDS: &str = "own";
@@ -29,6 +33,7 @@ pub(super) struct Snapshot {
     others: Vec<SavedBranch>,
     /// The redo stack, as the actions of a link.
     undone: Option<ShareLink>,
+    source: Option<Rc<str>>,
 }
 
 impl Snapshot {
@@ -39,7 +44,7 @@ impl Snapshot {
 
 impl OpenRun {
     /// The state as lines: the URL `fragment`, the speed and play state, one line per branch (number, link and name),
-    /// the redo stack, and the undo groups.
+    /// the redo stack, the undo groups, and the user's scenario file.
     pub fn serialize(&self, fragment: &str) -> String {
         let playing = if self.is_playing { PLAYING_SUFFIX } else { "" };
         let auto = if self.is_own_run { AUTO_WITH_HOLDS } else { "auto" };
@@ -54,6 +59,9 @@ impl OpenRun {
         }
         if let Some(groups) = self.undo_groups.serialize() {
             text += &format!("\n{GROUPS_PREFIX}{groups}");
+        }
+        for line in self.source.iter().flat_map(|source| source.split('\n')) {
+            text.extend(["\n", SOURCE_PREFIX, line]);
         }
         text
     }
@@ -71,7 +79,10 @@ impl OpenRun {
         let groups = lines.clone().find_map(|line| line.strip_prefix(GROUPS_PREFIX)).unwrap_or_default();
         let mut branches = lines.filter_map(parse_branch);
         let Some(current) = branches.next() else { return false };
-        if self.open_snapshot(Snapshot { current, others: branches.collect(), undone }).is_err() {
+        // `lines` would drop the carriage returns of a file from Windows.
+        let source: Vec<&str> = text.split('\n').filter_map(|line| line.strip_prefix(SOURCE_PREFIX)).collect();
+        let source = (!source.is_empty()).then(|| source.join("\n").into());
+        if self.open_snapshot(Snapshot { current, others: branches.collect(), undone, source }).is_err() {
             return false;
         }
         if let Ok(speed) = speed.parse() {
@@ -103,13 +114,15 @@ impl OpenRun {
             },
             others: player.branches().iter().map(save).collect(),
             undone: (!undone.is_empty()).then(|| ShareLink::from_recording(with_actions(undone), 0)),
+            source: self.source.clone(),
         }
     }
 
-    /// Like `open_link`, but also restores the other branches and the redo stack.
+    /// Like `open_link`, but also restores the other branches, the redo stack and the user's file.
     pub(super) fn open_snapshot(&mut self, snapshot: Snapshot) -> Result<Vec<String>, ScenarioError> {
-        let Snapshot { current, others, undone } = snapshot;
+        let Snapshot { current, others, undone, source } = snapshot;
         let warnings = self.open_link(&current.link, 0, None)?;
+        self.source = source;
         if let Some(SharedRun::Single(recording)) = undone.map(|link| link.shared) {
             self.player.restore_redo_stack(recording.actions.into_iter().rev().collect());
         }

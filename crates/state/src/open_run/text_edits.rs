@@ -36,11 +36,12 @@ impl OpenRun {
         self.refresh(Changes::default());
     }
 
-    /// Replaces the run with an edited one, paused at the same position. Returns whether it got there.
+    /// Replaces the run with the one that was parsed from `text`, paused at the same position. Returns whether it got
+    /// there.
     ///
     /// # Errors
     /// Fails if the scenario is invalid, leaving the current run unchanged.
-    pub fn apply_edit(&mut self, edited: &Recording) -> Result<bool, ScenarioError> {
+    pub fn apply_edit(&mut self, edited: &Recording, text: &str) -> Result<bool, ScenarioError> {
         let (before, moment) = (self.recording().clone(), self.player.moment());
         let (snapshot, speed) = (self.snapshot().without_redo(), self.fixed_speed());
         let mut renamed = edited.clone();
@@ -48,7 +49,7 @@ impl OpenRun {
         renamed.scenario.description.clone_from(&before.scenario.description);
         // A step count identifies the same moment only in the same run. Otherwise, seek by time.
         let at = if renamed == before { SeekTarget::Moment(moment) } else { SeekTarget::At(moment.at) };
-        let has_arrived = self.open_recording(edited.clone(), at)?;
+        let has_arrived = self.open_file(edited.clone(), text, at)?;
         if let Some(speed) = speed {
             self.set_speed(speed);
         }

@@ -13,7 +13,7 @@ mod lesson;
 mod load_queue;
 mod menus;
 mod open_run;
-mod scenario_texts;
+mod scenario_drafts;
 mod scene_motion;
 mod search;
 mod setting_groups;

@@ -1,11 +1,12 @@
 //! The setup dialog. Nothing changes until the user restarts the run with it.
 
-use super::fields::Draft;
+use super::draft::Draft;
 use super::timing_status::{TimingNote, check_timing};
 use super::{sections, service};
 use crate::ui::browser::dom::{focus, query};
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::storage::storage_key;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::session::setup_changes::start_run;
@@ -18,10 +19,9 @@ use web_sys::SubmitEvent;
 #[component]
 pub fn ClusterDialog(session: Session) -> impl IntoView {
     let open = Overlays::from_context().cluster;
-    // The draft outlives the dialog, so that closing it by accident loses nothing.
-    let draft = session.setup().with_untracked(Draft::new);
-    let discard = move || draft.form.set(session.setup().with(ClusterForm::new));
-    render_effect(discard);
+    let draft = session.setup().with_untracked(|setup| Draft::new(setup, storage_key!("cluster-form")));
+    render_effect(move || drop(draft.start_from(session.setup().with(ClusterForm::new))));
+    draft.keep(Vec::new);
     let was_rejected = RwSignal::new(false);
     let on_submit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -36,7 +36,7 @@ pub fn ClusterDialog(session: Session) -> impl IntoView {
         session.announcer().announce(t!("announce-new-run"));
     };
     let on_cancel = move |_| {
-        untrack(discard);
+        draft.discard();
         open.set(false);
     };
     let form = move || {

@@ -1,10 +1,12 @@
 //! The form for an election of Bully or Ring: each node's ID, whether it has crashed, and whether it notices first.
 
+use super::draft::Draft;
 use super::election_cases::stage_election;
-use super::fields::{Draft, text_field};
+use super::fields::text_field;
 use super::sections::{derive, node_count_among, warnings};
 use crate::ui::browser::dom::{focus, query};
 use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::storage::storage_key;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
@@ -26,11 +28,12 @@ const CASES: [(Case, &str, &str); 3] = [
 pub fn ElectionDialog(session: Session) -> impl IntoView {
     let is_open = Overlays::from_context().election;
     // The draft outlives the dialog, so that the user can vary one question.
-    let draft = session.setup().with_untracked(Draft::new);
+    let draft = session.setup().with_untracked(|setup| Draft::new(setup, storage_key!("election-form")));
     let plan = RwSignal::new(ElectionPlan::default());
     let setup = Memo::new(move |_| session.setup().get().without_id_names());
     let algorithm = Memo::new(move |_| setup.read().algorithm());
-    render_effect(move || draft.form.set(setup.with(ClusterForm::new)));
+    let marked_nodes = StoredValue::new(None);
+    render_effect(move || marked_nodes.set_value(draft.start_from(setup.with(ClusterForm::new))));
     render_effect(move || {
         algorithm.with(|_| ());
         plan.set(setup.with_untracked(|setup| ElectionPlan::for_case(setup, Case::Worst)));
@@ -41,6 +44,10 @@ pub fn ElectionDialog(session: Session) -> impl IntoView {
         plan.update(|plan| *plan = latest_valid.with_value(|before| plan.follow_change(before, &after)));
         latest_valid.set_value(after);
     });
+    if let Some(&[crashed, starters]) = marked_nodes.get_value().as_deref() {
+        plan.set(ElectionPlan { crashed, starters });
+    }
+    draft.keep(move || plan.with(|plan| vec![plan.crashed, plan.starters]));
     let count = derive(draft, |form| form.topology().nodes);
     let was_rejected = RwSignal::new(false);
     let on_submit = move |event: SubmitEvent| {

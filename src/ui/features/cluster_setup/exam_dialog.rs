@@ -1,9 +1,11 @@
 //! The form for "Who can be elected?": each node's log, and whether the node is down.
 
-use super::fields::{Draft, text_field};
+use super::draft::Draft;
+use super::fields::text_field;
 use super::sections::{derive, node_count, warnings};
 use crate::ui::browser::dom::{focus, query};
 use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::storage::storage_key;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::{Session, autosave};
 use crate::ui::widgets::dialog::Dialog;
@@ -17,8 +19,7 @@ use web_sys::SubmitEvent;
 #[component]
 pub fn ExamDialog(session: Session) -> impl IntoView {
     let overlays = Overlays::from_context();
-    // The draft outlives the dialog, so that closing it by accident loses nothing.
-    let draft = session.setup().with_untracked(Draft::new);
+    let draft = session.setup().with_untracked(|setup| Draft::new(setup, storage_key!("exam-form")));
     let down = RwSignal::new(NodeSet::default());
     let asked = Memo::new(move |_| {
         let setup = session.setup().with(|setup| setup.asks_who_can_win().then(|| setup.clone()))?;
@@ -27,9 +28,9 @@ pub fn ExamDialog(session: Session) -> impl IntoView {
     render_effect(move || {
         asked.with(|_| ());
         let (form, crashed) = session.with_run(initial_form);
-        draft.form.set(form);
-        down.set(crashed);
+        down.set(draft.start_from(form).and_then(|marked| marked.first().copied()).unwrap_or(crashed));
     });
+    draft.keep(move || vec![down.get()]);
     let result = Memo::new(move |_| Some(question(draft.result.get().ok()?, down.get())));
     let problem = move || Some(result.get()?.err()?.to_string());
     let was_rejected = RwSignal::new(false);

@@ -1,28 +1,9 @@
-//! The state of the setup form, and its text fields.
+//! The fields of the setup form.
 
-use conclave_formats::{ClusterForm, FormInput, FormProblem, Setup};
+use super::draft::Draft;
+use conclave_formats::FormInput;
 use leptos::prelude::*;
 use web_sys::{FocusEvent, HtmlInputElement};
-
-#[derive(Clone, Copy)]
-pub struct Draft {
-    pub form: RwSignal<ClusterForm>,
-    pub result: Memo<Result<Setup, Vec<FormProblem>>>,
-}
-
-impl Draft {
-    pub fn new(setup: &Setup) -> Draft {
-        let form = RwSignal::new(ClusterForm::new(setup));
-        Draft { form, result: Memo::new(move |_| form.with(ClusterForm::build)) }
-    }
-
-    fn problem(self, input: FormInput) -> Option<String> {
-        self.result.with(|result| {
-            let problem = result.as_ref().err()?.iter().find(|problem| problem.input == input)?;
-            Some(problem.message.clone())
-        })
-    }
-}
 
 /// A text field and its error. The label is hidden inside a table, whose headings say the same.
 pub fn text_field(draft: Draft, input: FormInput, label: Signal<String>) -> AnyView {

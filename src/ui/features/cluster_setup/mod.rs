@@ -2,7 +2,8 @@
 
 pub mod advanced_settings;
 mod dialog;
-pub mod election_cases;
+pub mod draft;
+mod election_cases;
 mod election_dialog;
 mod exam_dialog;
 mod fields;

@@ -1,6 +1,7 @@
 //! The sections of the setup form.
 
-use super::fields::{Draft, check_field, select_field, text_field};
+use super::draft::Draft;
+use super::fields::{check_field, select_field, text_field};
 use super::picker_menus::{NODE_COUNTS, layout_name};
 use conclave_engine::scenarios::Layout;
 use conclave_engine::sim::ProcessId;

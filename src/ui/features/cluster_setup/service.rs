@@ -1,7 +1,8 @@
 //! The sections of the setup form for a cluster that has a coordination service: where its members are, Patroni's
 //! settings, and what the loss of each region would then mean.
 
-use super::fields::{Draft, check_field, text_field};
+use super::draft::Draft;
+use super::fields::{check_field, text_field};
 use super::sections::{derive, fixed, region_name};
 use crate::ui::features::inspector::region_facts::region_facts;
 use conclave_engine::sim::{Micros, ProcessId, SECOND};

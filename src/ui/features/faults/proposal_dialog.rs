@@ -2,6 +2,7 @@
 
 use super::node_actions::ButtonAction;
 use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::storage::{storage_key, tab_work};
 use crate::ui::session::Session;
 use crate::ui::session::setup_changes::start_run;
 use crate::ui::widgets::dialog::Dialog;
@@ -11,6 +12,8 @@ use conclave_text::t;
 use leptos::prelude::*;
 use web_sys::{FocusEvent, HtmlInputElement, SubmitEvent};
 
+const STORAGE_PREFIX: &str = storage_key!("proposal:");
+
 /// A proposer and its value, as far as the user has entered them.
 #[derive(Clone, Copy)]
 struct Draft {
@@ -19,8 +22,9 @@ struct Draft {
 }
 
 impl Draft {
-    fn new((node, text): (ProcessId, String)) -> Draft {
-        Draft { node: RwSignal::new(node), text: RwSignal::new(text) }
+    /// `field` names the text that the tab keeps until it is proposed.
+    fn new((node, text): (ProcessId, String), field: &str) -> Draft {
+        Draft { node: RwSignal::new(node), text: tab_work::field([STORAGE_PREFIX, field].concat(), &text) }
     }
 
     fn proposal(self) -> Option<(ProcessId, ShortText)> {
@@ -34,12 +38,13 @@ pub fn ProposalDialog(session: Session, open: RwSignal<bool>) -> impl IntoView {
         let node = ButtonAction::Write.target(session).unwrap_or(ProcessId::Node(1));
         let is_first = session.with_sim(|sim| sim.clients().count() == 0);
         let example = if is_first { t!("propose-first-example") } else { t!("propose-second-example") };
-        let draft = Draft::new((node, example.into()));
+        let draft = Draft::new((node, example.into()), "single");
         let acceptor = session.with_sim(|sim| sim.inspect(ProcessId::Node(1)).acceptor);
         let is_too_late = acceptor.is_some_and(|acceptor| acceptor.truly_chosen.is_some());
         let submit = move |event: SubmitEvent| {
             event.prevent_default();
             if let Some((node, value)) = draft.proposal() {
+                forget("single");
                 open.set(false);
                 session.apply_action(Fault::Write(value, Target::Process(node)));
             }
@@ -59,7 +64,9 @@ pub fn ProposalDialog(session: Session, open: RwSignal<bool>) -> impl IntoView {
 #[component]
 pub fn DuelDialog(session: Session, open: RwSignal<bool>) -> impl IntoView {
     let form = move || {
-        let [first, second] = previous_duel(session).map(Draft::new);
+        let [first, second] = previous_duel(session);
+        let first = Draft::new(first, "first");
+        let second = Draft::new(second, "second");
         let is_simultaneous = RwSignal::new(false);
         let is_same_node = move || first.node.get() == second.node.get();
         let submit = move |event: SubmitEvent| {
@@ -68,6 +75,8 @@ pub fn DuelDialog(session: Session, open: RwSignal<bool>) -> impl IntoView {
                 return;
             };
             let simultaneous = is_simultaneous.get_untracked();
+            forget("first");
+            forget("second");
             open.set(false);
             start_run(session, move |setup| {
                 session.set_playing(!prefers_reduced_motion());
@@ -90,6 +99,10 @@ pub fn DuelDialog(session: Session, open: RwSignal<bool>) -> impl IntoView {
         }
     };
     view! { <Dialog open title=t!("duel-title") class="narrow">{untrack(form)}</Dialog> }
+}
+
+fn forget(field: &str) {
+    tab_work::write(&[STORAGE_PREFIX, field].concat(), None);
 }
 
 /// The two proposals in the run's script, or else examples for the first and the last node.

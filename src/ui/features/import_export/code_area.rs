@@ -30,6 +30,8 @@ pub fn CodeArea(
     diagnostics: RwSignal<Vec<Diagnostic>>,
     textarea: NodeRef<html::Textarea>,
     label: &'static str,
+    /// Runs after the user has changed `text`.
+    on_input: Callback<()>,
 ) -> impl IntoView {
     let line = move |(index, line): (usize, &str)| {
         let for_line = |diagnostics: &Vec<Diagnostic>| -> Vec<Diagnostic> {
@@ -67,7 +69,10 @@ pub fn CodeArea(
                     autocapitalize="off"
                     autocomplete="off"
                     prop:value=text
-                    on:input=move |event| text.set(event_target_value(&event))
+                    on:input=move |event| {
+                        text.set(event_target_value(&event));
+                        on_input.run(());
+                    }
                     on:keydown=on_keydown
                 ></textarea>
             </div>

@@ -1,5 +1,6 @@
 //! The import and export dialog.
 
+use super::drafts;
 use super::export::{HistoryFormat, export_history, export_run};
 use super::import::{ImportSource, import};
 use super::importer::Importer;
@@ -41,9 +42,10 @@ fn FilesDialogBody(importer: Importer) -> impl IntoView {
         // Open a file that failed to import, so that the user can fix it.
         let import_failed = alerts.file_dialog.with_untracked(|lines| !lines.is_empty());
         overlays.files.set(false);
-        if import_failed { importer.edit_failed_import() } else { importer.open_editor(None) }
+        if import_failed { importer.edit_failed_import() } else { overlays.editor.set(true) }
     };
     alerts.file_dialog.set(Vec::new());
+    let has_draft = untrack(|| drafts::with(|drafts| drafts.of(&session.recording()).is_some()));
     let error_text = move || alerts.file_dialog.with(|lines| lines.join("\n"));
     view! {
         <section>
@@ -54,6 +56,7 @@ fn FilesDialogBody(importer: Importer) -> impl IntoView {
                 <input node_ref=input type="file" class="file-input" tabindex="-1" aria-hidden="true" accept=".json,.yaml,.yml,.txt,application/json,text/plain" on:change=on_file_chosen/>
                 <button class="btn" data-act="AsText" on:click=open_editor>{t!("menu-edit-as-text")}</button>
             </div>
+            {has_draft.then(|| view! { <p class="hint wrong" data-what="draft">{t!("files-draft-left-out")}</p> })}
             <p class="hint">{t!("files-hint")}</p>
             <p class="hint">{import_export::link_length(session.link().encode().len(), LONG_LINK_CHARS)}</p>
             <p class="file-wrong" role="alert">{error_text}</p>

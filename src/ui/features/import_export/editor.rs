@@ -1,10 +1,13 @@
 //! The editor that shows the current run as a scenario file and applies changes to it.
 
 use super::code_area::{CodeArea, Diagnostic, select_line};
-use super::editor_texts::EditorTexts;
+use super::drafts;
+use super::export::export_text;
 use super::import::{ImportSource, import, pending_code};
 use super::importer::Importer;
+use crate::ui::browser::history;
 use crate::ui::browser::loading::protocols;
+use crate::ui::browser::reactive::render_effect;
 use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::timers::{Timer, on_next_frame};
 use crate::ui::features::code_editor::{self, Arrival};
@@ -14,6 +17,8 @@ use crate::ui::widgets::dialog::Dialog;
 use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::ScenarioError;
 use conclave_formats::document::{DocumentError, validate_scenario};
+use conclave_formats::url::PageKind;
+use conclave_state::open_run::OpenRun;
 use conclave_text::messages::{describe_scenario_error, scenario_editor};
 use conclave_text::t;
 use leptos::html;
@@ -28,23 +33,34 @@ const SIDE_BY_SIDE_MIN_WIDTH_PX: f64 = 1_000.0;
 #[component]
 pub fn EditorDialog(importer: Importer) -> impl IntoView {
     let session = importer.session;
-    let texts = EditorTexts::load(session);
     session.resume_edit_history();
     view! {
         <Dialog open=importer.overlays.editor title=t!("menu-edit-as-text") class="as-text">
-            <Editor importer texts/>
+            <Editor importer/>
         </Dialog>
     }
 }
 
 #[component]
-fn Editor(importer: Importer, texts: EditorTexts) -> impl IntoView {
+fn Editor(importer: Importer) -> impl IntoView {
     let Importer { session, overlays, .. } = importer;
     session.pause();
-    let initial_text = importer.editor_text.write_value().take();
-    let text = RwSignal::new(initial_text.unwrap_or_else(|| texts.latest_text(&session.recording())));
-    let diagnostics = RwSignal::new(Vec::<Diagnostic>::new());
     let status = RwSignal::new(String::new());
+    let run_text = RwSignal::new(String::new());
+    let text = RwSignal::new(String::new());
+    let show_run = move || {
+        status.set(String::new());
+        // A text area has no carriage returns.
+        run_text.set(session.with_run(OpenRun::text).replace("\r\n", "\n"));
+        let draft = untrack(|| drafts::with(|drafts| drafts.of(&session.recording()).map(String::from)));
+        text.set(draft.unwrap_or_else(|| run_text.get_untracked()));
+    };
+    render_effect(move || {
+        importer.imported.track();
+        untrack(show_run);
+    });
+    let is_draft = Memo::new(move |_| text.with(|text| run_text.with(|run_text| text != run_text)));
+    let diagnostics = RwSignal::new(Vec::<Diagnostic>::new());
     let textarea: NodeRef<html::Textarea> = NodeRef::new();
     let (debounce, validating, applying) = (Timer::default(), LatestTask::default(), LatestTask::default());
 
@@ -54,7 +70,9 @@ fn Editor(importer: Importer, texts: EditorTexts) -> impl IntoView {
                 return status.set(t!("notice-load-failed").into());
             }
             let (run, results) = parse_with_diagnostics(&text.get_untracked());
-            status.set(if run.is_some() && results.is_empty() { t!("editor-no-errors").into() } else { String::new() });
+            if run.is_some() && results.is_empty() && status.with_untracked(String::is_empty) {
+                status.set(t!("editor-no-errors").into());
+            }
             diagnostics.set(results);
         });
     };
@@ -63,9 +81,22 @@ fn Editor(importer: Importer, texts: EditorTexts) -> impl IntoView {
         if before.is_none() {
             return revalidate();
         }
-        texts.record_typed(&session.recording(), text.get_untracked());
         debounce.start(VALIDATION_DEBOUNCE_MS, revalidate);
     });
+    let on_input = move |()| {
+        let draft = is_draft.get_untracked().then(|| text.get_untracked());
+        drafts::update(|drafts| drafts.set(&session.recording(), draft));
+        status.set(String::new());
+    };
+    let discard = move |_| {
+        drafts::update(|drafts| drafts.set_aside(&session.recording()));
+        show_run();
+    };
+    let bring_back = move |_| {
+        drafts::update(|drafts| drafts.bring_back(&session.recording(), &text.read_untracked()));
+        show_run();
+    };
+    let has_other_draft = move || drafts::with(|drafts| drafts.has_other_than(&text.read()));
 
     // Don't take focus on a small screen, where that opens the on-screen keyboard.
     Effect::new(move |_| {
@@ -98,9 +129,18 @@ fn Editor(importer: Importer, texts: EditorTexts) -> impl IntoView {
                 }
                 return;
             };
-            match apply_run(session, &run) {
+            let before = session.recording();
+            match apply_run(session, &run, &typed) {
                 Ok(message) => {
-                    texts.record_applied(run, typed);
+                    drafts::update(|drafts| {
+                        drafts.set(&before, None);
+                        drafts.set_aside(&run);
+                        // Only Play restores its run after a reload.
+                        if history::current_page() != PageKind::Play {
+                            drafts.keep(typed);
+                        }
+                    });
+                    show_run();
                     if is_side_by_side() {
                         status.set(message);
                     } else {
@@ -116,10 +156,9 @@ fn Editor(importer: Importer, texts: EditorTexts) -> impl IntoView {
     let undo_or_redo = move |is_redo: bool| {
         let before = session.recording();
         session.undo_or_redo_now(is_redo);
-        let run = session.recording();
-        if run != before {
+        if session.recording() != before {
+            show_run();
             status.set(if is_redo { t!("editor-redone") } else { t!("editor-undone") }.into());
-            text.set(texts.applied_text(&run));
         }
     };
     let aria_disabled = move |is_redo: bool| {
@@ -141,6 +180,10 @@ fn Editor(importer: Importer, texts: EditorTexts) -> impl IntoView {
         }
         input.set_value("");
     };
+    let export = move |_| {
+        let file = if is_draft.get_untracked() { text.get_untracked() } else { session.with_run(OpenRun::text) };
+        export_text(session, &file);
+    };
     let diagnostic = move |diagnostic: Diagnostic| {
         let line = diagnostic.line;
         let on_click = move |_| {
@@ -153,12 +196,18 @@ fn Editor(importer: Importer, texts: EditorTexts) -> impl IntoView {
     view! {
         <div class="text-edit" on:keydown=on_keydown>
             <p class="hint">{t!("editor-hint")}</p>
-            <CodeArea text diagnostics textarea label=t!("editor-label")/>
+            <div class="text-draft" class:is-draft=is_draft>
+                <p>{move || if is_draft.get() { t!("editor-draft") } else { t!("editor-current") }}</p>
+                <button class="btn quiet" class:gone=move || !is_draft.get() data-act="DiscardText" on:click=discard>{t!("editor-discard")}</button>
+                <button class="btn quiet" class:gone=move || !has_other_draft() data-act="EarlierText" on:click=bring_back>{t!("editor-earlier-draft")}</button>
+            </div>
+            <CodeArea text diagnostics textarea label=t!("editor-label") on_input=Callback::new(on_input)/>
             <ul class="text-found" aria-live="polite">{move || diagnostics.get().into_iter().map(diagnostic).collect_view()}</ul>
             <div class="dialog-foot">
                 <p class="text-said" role="status">{status}</p>
                 <button class="btn" data-act="OpenText" on:click=move |_| if let Some(input) = input.get_untracked() { input.click() }>{t!("files-import")}</button>
                 <input node_ref=input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=on_file_chosen/>
+                <button class="btn" data-act="SaveText" on:click=export>{t!("files-export")}</button>
                 <CopyButton text label=t!("editor-copy")/>
                 <button class="btn" data-act="UndoText" aria-disabled=move || aria_disabled(false) on:click=move |_| undo_or_redo(false)>{t!("controls-undo")}</button>
                 <button class="btn" data-act="RedoText" aria-disabled=move || aria_disabled(true) on:click=move |_| undo_or_redo(true)>{t!("controls-redo")}</button>
@@ -185,8 +234,8 @@ fn parse_with_diagnostics(text: &str) -> (Option<Recording>, Vec<Diagnostic>) {
 }
 
 /// Replaces the current run and keeps the playback position. Returns a status message.
-fn apply_run(session: Session, run: &Recording) -> Result<String, ScenarioError> {
-    Ok(if session.apply_edit(run)? {
+fn apply_run(session: Session, run: &Recording, text: &str) -> Result<String, ScenarioError> {
+    Ok(if session.apply_edit(run, text)? {
         scenario_editor::changes_applied(session.now().get_untracked())
     } else {
         t!("url-seek-too-far").into()

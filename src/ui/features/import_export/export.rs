@@ -2,8 +2,9 @@
 
 use crate::ui::session::Session;
 use crate::ui::session::file_saving::save_file;
-use conclave_formats::document::format_scenario_json;
+use conclave_formats::document::is_json;
 use conclave_output::report::{EventLog, export_json_lines, export_shiviz};
+use conclave_state::open_run::OpenRun;
 use conclave_text::{format_number, t};
 use leptos::prelude::*;
 
@@ -15,8 +16,13 @@ pub enum HistoryFormat {
 
 /// Downloads the run, including the user's actions, as a scenario file that the CLI accepts.
 pub fn export_run(session: Session) {
-    let text = format_scenario_json(&session.recording());
-    save_file(session, &file_name(session, ".json"), &text, "application/json");
+    export_text(session, &session.with_run(OpenRun::exported_text));
+}
+
+/// Downloads the text of a scenario file.
+pub fn export_text(session: Session, text: &str) {
+    let (suffix, mime_type) = if is_json(text) { (".json", "application/json") } else { (".yaml", "application/yaml") };
+    save_file(session, &file_name(session, suffix), text, mime_type);
 }
 
 /// Downloads the event history up to the current moment.

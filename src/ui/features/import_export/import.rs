@@ -1,5 +1,6 @@
 //! Imports a scenario file or a link, from a file or from pasted text.
 
+use super::drafts;
 use super::importer::{ImportTarget, Importer};
 use crate::ui::browser::decoding::decode_file;
 use crate::ui::browser::loading::chunk_macro::{self, chunk};
@@ -7,16 +8,17 @@ use crate::ui::browser::loading::protocols;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::features::code_editor::{self, Arrival};
 use crate::ui::features::log_import::log_detection;
-use crate::ui::session::autosave;
+use crate::ui::session::autosave::{self, last_run};
 use conclave_engine::playback::SeekTarget;
+use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
 use conclave_formats::document::{DocumentError, validate_scenario};
-use conclave_formats::link::ShareLink;
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_formats::url::{AppRoute, Page, RunSpec, Url};
 use conclave_learn::validate::{Document, validate};
 use conclave_logs::detection::looks_like_log;
+use conclave_state::open_run::OpenRun;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -85,20 +87,18 @@ fn import_bytes(importer: Importer, name: String, bytes: Vec<u8>) {
                 Err(error) => return error_list.set(vec![format!("{name}: {error}")]),
             }
         }
-        let errors = match (&text, loaded) {
+        let outcome = match (&text, loaded) {
             (Ok(text), Ok(())) => autosave::with_history_entry(session, || import_text(importer, text)),
-            (Ok(_), Err(chunk_macro::ChunkLoadError)) => vec![t!("notice-load-failed").into()],
-            (Err(error), _) => vec![error.to_string()],
+            (Ok(_), Err(chunk_macro::ChunkLoadError)) => Err(vec![t!("notice-load-failed").into()]),
+            (Err(error), _) => Err(vec![error.to_string()]),
         };
-        if errors.is_empty() {
-            overlays.files.set(false);
-            error_list.set(Vec::new());
-            session.show_notice(t!("files-imported", name));
-            if overlays.editor.get_untracked() {
-                importer.open_editor(None);
+        let errors = match outcome {
+            Ok(warnings) => {
+                error_list.set(Vec::new());
+                return report_success(importer, &name, warnings);
             }
-            return;
-        }
+            Err(errors) => errors,
+        };
         error_list.set(errors.iter().map(|error| format!("{name}: {error}")).collect());
         // Offer an invalid scenario file in the editor, where errors appear next to their lines.
         if let Ok(text) = text
@@ -114,6 +114,31 @@ fn import_bytes(importer: Importer, name: String, bytes: Vec<u8>) {
     });
 }
 
+/// What is doubtful about a run that was imported.
+enum Warnings {
+    /// The editor shows a file's warnings on their lines.
+    InFile(usize),
+    Messages(Vec<String>),
+}
+
+fn report_success(importer: Importer, name: &str, warnings: Warnings) {
+    let Importer { session, overlays, alerts, .. } = importer;
+    overlays.files.set(false);
+    drafts::update(|drafts| drafts.set_aside(&session.recording()));
+    importer.imported.notify();
+    match warnings {
+        Warnings::InFile(count) if count > 0 => {
+            overlays.editor.set(true);
+            session.show_notice(t!("files-imported-with-warnings", name, count));
+        }
+        Warnings::InFile(_) => session.show_notice(t!("files-imported", name)),
+        Warnings::Messages(messages) => {
+            alerts.page.set(messages.iter().map(|message| format!("{name}: {message}")).collect());
+            session.show_notice(t!("files-imported", name));
+        }
+    }
+}
+
 /// The custom code that must be loaded before the scenario file or link in `text` can be parsed.
 pub fn pending_code(text: &str) -> Option<Algorithm> {
     let in_url = |url: &str| AppRoute::parse(url).pending_code().filter(|algorithm| algorithm.code() != Some(""));
@@ -124,27 +149,23 @@ pub fn pending_code(text: &str) -> Option<Algorithm> {
     in_document.or_else(|| in_url(&Url::find_in_text(text).filter(|_| !text.contains("algorithm"))?))
 }
 
-/// Replaces the current run with the scenario or link in `text`. Returns the errors or warnings to show as alerts.
-fn import_text(importer: Importer, text: &str) -> Vec<String> {
+/// Replaces the current run with the scenario or link in `text`, or returns why it can't.
+fn import_text(importer: Importer, text: &str) -> Result<Warnings, Vec<String>> {
     let Importer { session, target, .. } = importer;
-    let navigate = |fragment: &str| {
-        let _ = window().location().set_hash(fragment);
-        Vec::new()
-    };
     if Url::looks_like_url(text) {
         let route = AppRoute::parse(text);
         let errors: Vec<String> = route.errors.iter().map(ToString::to_string).collect();
         return match &route.page {
-            _ if !errors.is_empty() => errors,
+            _ if !errors.is_empty() => Err(errors),
             Page::Play(RunSpec::Shared(link)) if target == ImportTarget::CurrentRun => {
-                session.open_link(link, route.view.start).unwrap_or_else(|error| vec![describe_scenario_error(&error)])
+                session.open_link(link, route.view.start).map(Warnings::Messages).map_err(describe_error)
             }
-            _ => navigate(&route.to_string()),
+            _ => Ok(navigate(&route.to_string())),
         };
     }
     let parsed = match validate(text) {
         // Scenes for teaching open on their own page.
-        Ok((Document::Scenes(scenes), _)) => return navigate(&scenes.to_fragment()),
+        Ok((Document::Scenes(scenes), _)) => return Ok(navigate(&scenes.to_fragment())),
         Ok(_) => validate_scenario(text),
         Err(errors) => Err(errors),
     };
@@ -155,24 +176,27 @@ fn import_text(importer: Importer, text: &str) -> Vec<String> {
     {
         return import_text(importer, &url);
     }
-    let (recording, warnings) = match parsed {
-        Ok(parsed) => parsed,
-        Err(errors) => return errors.iter().map(ToString::to_string).collect(),
-    };
-    if target == ImportTarget::PlayPage {
-        let last = recording.actions.last().map_or(0, |action| action.at);
-        return navigate(&format!("/play?s={}", ShareLink::from_recording(recording, last).encode()));
-    }
+    let (recording, warnings) = parsed.map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
     let has_actions = !recording.actions.is_empty();
     let at = if has_actions { SeekTarget::End } else { SeekTarget::START };
-    match session.open_recording(recording, at) {
-        Ok(true) => {
-            let is_question = session.setup().with_untracked(Setup::asks_who_can_win);
-            session.set_playing(!has_actions && !is_question && !prefers_reduced_motion());
-            // The run opens despite any warnings.
-            warnings.into_iter().map(|warning| warning.message).collect()
-        }
-        Ok(false) => vec![t!("url-seek-too-far").into()],
-        Err(error) => vec![describe_scenario_error(&error)],
+    if target == ImportTarget::PlayPage {
+        let mut run = OpenRun::new(Setup::from_scenario(recording.scenario.clone()), true);
+        run.open_file(recording, text, at).map_err(describe_error)?;
+        return Ok(navigate(&last_run::hand_over(&run)));
     }
+    if !session.open_file(recording, text, at).map_err(describe_error)? {
+        return Ok(Warnings::Messages(vec![t!("url-seek-too-far").into()]));
+    }
+    let is_question = session.setup().with_untracked(Setup::asks_who_can_win);
+    session.set_playing(!has_actions && !is_question && !prefers_reduced_motion());
+    Ok(Warnings::InFile(warnings.len()))
+}
+
+fn navigate(fragment: &str) -> Warnings {
+    let _ = window().location().set_hash(fragment);
+    Warnings::Messages(Vec::new())
+}
+
+fn describe_error(error: ScenarioError) -> Vec<String> {
+    vec![describe_scenario_error(&error)]
 }

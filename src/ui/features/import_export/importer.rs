@@ -1,5 +1,6 @@
 //! What a page's imports share: where they open, where their errors go, and the text that they hand to the editor.
 
+use super::drafts;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::alert_bar::Alerts;
@@ -19,8 +20,8 @@ pub struct Importer {
     pub(super) target: ImportTarget,
     pub(super) overlays: Overlays,
     pub(super) alerts: Alerts,
-    /// Text to show instead of the current run when the scenario text editor next opens.
-    pub(super) editor_text: StoredValue<Option<String>>,
+    /// Tells an open editor that an import has changed the run or its draft.
+    pub(super) imported: Trigger,
     /// The text of the last scenario file that failed to import.
     pub(super) failed_import: StoredValue<Option<String>>,
 }
@@ -32,19 +33,21 @@ impl Importer {
             target,
             overlays: Overlays::from_context(),
             alerts: Alerts::from_context(),
-            editor_text: StoredValue::new(None),
+            imported: Trigger::new(),
             failed_import: StoredValue::new(None),
         }
     }
 
-    /// Opens the editor with `initial_text`, or else with the current run.
-    pub(super) fn open_editor(self, initial_text: Option<String>) {
-        self.editor_text.set_value(initial_text);
-        self.overlays.editor.set(true);
-    }
-
-    /// Opens the editor with the last scenario file that failed to import.
+    /// Opens the editor, with the last scenario file that failed to import as its draft.
     pub(super) fn edit_failed_import(self) {
-        self.open_editor(self.failed_import.write_value().take());
+        if let Some(text) = self.failed_import.write_value().take() {
+            let run = self.session.recording();
+            drafts::update(|drafts| {
+                drafts.set_aside(&run);
+                drafts.set(&run, Some(text.replace("\r\n", "\n")));
+            });
+        }
+        self.imported.notify();
+        self.overlays.editor.set(true);
     }
 }

@@ -2,9 +2,9 @@
 
 mod code_area;
 mod dialog;
+mod drafts;
 mod drag_and_drop;
 mod editor;
-mod editor_texts;
 mod export;
 pub mod import;
 mod importer;

@@ -20,17 +20,16 @@ pub fn RunList(session: Session) -> impl IntoView {
         let number = run.number;
         let summary = import_export::run_summary(run.branched_at, run.latest_time, run.action_count);
         let name = run.name.clone();
-        let on_rename = move |event| {
-            session.rename_run(number, &event_target_value(&event));
-            version.update(|count| *count += 1);
-        };
+        // Redrawing the list would take the focus, so that waits until the name is complete.
+        let on_input = move |event| session.rename_run(number, &event_target_value(&event));
+        let on_rename = move |_| version.update(|count| *count += 1);
         let on_switch = move |_| {
             session.switch_to_run(number);
             version.update(|count| *count += 1);
         };
         view! {
             <li class="run-row" data-run=number aria-current=run.branched_at.is_none().then_some("true")>
-                <input class="pick" aria-label=t!("files-run-name", run = name) maxlength="40" prop:value=name.clone() on:change=scoped(on_rename)/>
+                <input class="pick" aria-label=t!("files-run-name", run = name) maxlength="40" prop:value=name.clone() on:input=on_input on:change=scoped(on_rename)/>
                 <span class="row-state">{summary}</span>
                 {match run.branched_at {
                     Some(_) => view! {

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 pub fn with_press_option(recording: Recording, panel: Box<dyn Fn(Recording) -> AnyView + Send>) -> AnyView {
     let Some(button) = recording.unpressed_button() else { return panel(recording) };
     let label = t!("share-press-button", label = button.label);
-    let pressed = with_button_pressed(&recording, None).ok();
+    let pressed = with_button_pressed(&recording, recording.story_end()).ok();
     let is_disabled = pressed.is_none();
     let includes_press = RwSignal::new(!is_disabled);
     let content = move || {

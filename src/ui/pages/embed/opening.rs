@@ -16,7 +16,7 @@ use conclave_engine::scenarios::Scenario;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::Micros;
 use conclave_formats::Setup;
-use conclave_formats::document::{DocumentError, ScenarioFile, named_algorithm, parse_scenario_file};
+use conclave_formats::document::{DocumentError, named_algorithm, parse_scenario_file};
 use conclave_formats::embed::{Event, missing_run_message};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, Page, RouteError, RunSpec, ViewOptions};
@@ -29,8 +29,7 @@ use leptos::task::tick;
 enum Source {
     Setup(Setup),
     Link(ShareLink),
-    /// A scenario file, and its `until` field.
-    File(Recording, Option<Micros>),
+    File(Recording),
 }
 
 impl Source {
@@ -47,9 +46,20 @@ impl Source {
 
     /// The link to a file with captions or a figure has the file's `until` as its position.
     fn from_link(link: ShareLink) -> Source {
-        match link.replay_checks.is_empty() && link.scenarios()[0].is_narrated() {
-            true => Source::File(link.recordings().swap_remove(0), Some(link.moment.at).filter(|&at| at > 0)),
-            false => Source::Link(link),
+        if !link.replay_checks.is_empty() || !link.scenarios()[0].is_narrated() {
+            return Source::Link(link);
+        }
+        let mut recording = link.recordings().swap_remove(0);
+        recording.scenario.until = Some(link.moment.at).filter(|&at| at > 0);
+        Source::File(recording)
+    }
+
+    /// Where the run stops, unless it opens later than that.
+    fn end(&self) -> Option<Micros> {
+        match self {
+            Source::Setup(_) => None,
+            Source::Link(link) => link.recordings()[0].story_end(),
+            Source::File(recording) => recording.scenario.until,
         }
     }
 
@@ -57,7 +67,7 @@ impl Source {
         match self {
             Source::Setup(setup) => &setup.scenario,
             Source::Link(link) => &link.scenarios()[0],
-            Source::File(recording, _) => &recording.scenario,
+            Source::File(recording) => &recording.scenario,
         }
     }
 }
@@ -134,7 +144,7 @@ async fn prepare_document(embed: Embed, text: String) -> Prepared {
     if embed.is_player() {
         view.autoplay = embed.session().playing().get_untracked();
     }
-    Ok(Some((Source::File(file.recording, file.until), view)))
+    Ok(Some((Source::File(file), view)))
 }
 
 chunk! { document:
@@ -142,7 +152,7 @@ chunk! { document:
 }
 
 chunk! { document:
-    fn read_file(text: String) -> Result<ScenarioFile, Vec<DocumentError>> { parse_scenario_file(&text) }
+    fn read_file(text: String) -> Result<Recording, Vec<DocumentError>> { parse_scenario_file(&text) }
 }
 
 /// Loads a run's custom code, if it has any, once the reader agrees. Returns whether the run can be opened.
@@ -159,7 +169,8 @@ async fn show(embed: Embed, source: Source, view: ViewOptions) -> Result<(), Err
     let is_first = !untrack(|| embed.has_run());
     let scenario = source.scenario();
     let is_figure = scenario.figure.is_some();
-    let until = if let Source::File(_, until) = &source { *until } else { None };
+    let until = source.end();
+    let has_position = view.start.is_some() || !is_figure && matches!(source, Source::Link(_));
     // Fail before the current content is touched.
     scenario.open()?;
     if is_figure {
@@ -183,7 +194,7 @@ async fn show(embed: Embed, source: Source, view: ViewOptions) -> Result<(), Err
         let errors = history::current_route().errors;
         warnings.splice(..0, errors.iter().filter(is_relevant).map(RouteError::message_with_fallback));
     }
-    let start = view.start.map(|_| session.now().get_untracked());
+    let start = has_position.then(|| session.now().get_untracked());
     let end = embed.view().stop.or(until.filter(|&until| start.unwrap_or(0) < until));
     if is_figure {
         embed.show_figure(figure::load_view(embed, FigureRange { start, end }).await?);
@@ -211,7 +222,7 @@ fn open(
 ) -> Result<Vec<String>, ErrorMessage> {
     let recording = match source {
         Source::Link(link) => return Ok(session.open_link(&link.without_notice(), view.start)?),
-        Source::File(recording, _) => recording,
+        Source::File(recording) => recording,
         Source::Setup(setup) => {
             let start = view.start.unwrap_or(SeekTarget::At(if shows_preview { setup.preview_time() } else { 0 }));
             session.start_run(setup);

@@ -62,6 +62,10 @@ impl Session {
         self.change(|run| run.open_recording(recording, at))
     }
 
+    pub fn open_file(&self, recording: Recording, text: &str, at: SeekTarget) -> Result<bool, ScenarioError> {
+        self.change(|run| run.open_file(recording, text, at))
+    }
+
     pub fn open_link(&self, link: &ShareLink, start: Option<SeekTarget>) -> Result<Vec<String>, ScenarioError> {
         self.open_side(link, 0, start)
     }

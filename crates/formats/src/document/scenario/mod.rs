@@ -42,7 +42,7 @@ use conclave_engine::scenarios::custom_code::CUSTOM_ID;
 use conclave_engine::scenarios::{
     FigureChoices, FigureOption, InitialState, MAX_NODES, Scenario, ScenarioError, normalize_name, process_key,
 };
-use conclave_engine::sim::{Micros, NetworkConfig, Settings};
+use conclave_engine::sim::{NetworkConfig, Settings};
 use conclave_text::messages::describe_validation_error;
 use conclave_text::t;
 use disabled_rules::{DISABLED_RULES_FIELD, parse_disabled_rules};
@@ -152,11 +152,8 @@ fn parse_with_choices(document: &Located<'_>, input: &Located<'_>, errors: &mut 
     }
     complete_by_simulation(&mut runs, errors)?;
     let Run { mut recording, label: default_label, .. } = runs.remove(choices.default_index);
-    let option = |Run { document, recording, label }| FigureOption {
-        label: label.unwrap_or_default().into(),
-        scenario: recording.scenario,
-        until: until_field(document.json),
-    };
+    let option =
+        |run: Run<'_>| FigureOption { label: run.label.unwrap_or_default().into(), scenario: run.recording.scenario };
     recording.scenario.figure.get_or_insert_default().choices = Some(FigureChoices {
         label: choices.label.clone(),
         default_label: default_label.unwrap_or_default().into(),
@@ -179,10 +176,6 @@ fn parse_option(document: &Located<'_>) -> (Option<Recording>, Vec<DocumentError
         }
     }
     (recording, errors.into_sorted())
-}
-
-pub(super) fn until_field(document: &Json) -> Option<Micros> {
-    document.member("until").and_then(|until| until.json.as_duration().ok())
 }
 
 fn parse_single_run(document: &Located<'_>, errors: &mut ErrorList) -> Option<Recording> {
@@ -208,6 +201,7 @@ fn parse_single_run(document: &Located<'_>, errors: &mut ErrorList) -> Option<Re
         scenario.preset = STANDBY_PRESET;
     }
     scenario.seed = raw.seed.unwrap_or(scenario.seed);
+    scenario.until = raw.until.map(|until| until.0);
     match (raw.until, document.child_or_self("until")) {
         (Some(_), until) if !document.path.is_empty() => errors.report(&until, t!("error-until-nested")),
         (Some(DurationValue(0)), until) => errors.report(&until, t!("error-until-zero")),

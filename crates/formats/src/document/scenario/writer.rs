@@ -16,35 +16,34 @@ use crate::syntax::parser::{self, Json, Member};
 use crate::syntax::{json_pretty, to_yaml};
 use conclave_engine::playback::{Recording, UserAction};
 use conclave_engine::scenarios::{InitialState, Scenario, ScriptLine, process_key};
-use conclave_engine::sim::{DataValue, Field, Micros, Settings, Value};
+use conclave_engine::sim::{DataValue, Field, Settings, Value};
 
 /// Formats a recording (a scenario and the user's actions) as a JSON scenario file, with a trailing newline.
 pub fn format_scenario_json(recording: &Recording) -> String {
-    format_scenario_json_until(recording, None)
-}
-
-/// Like `format_scenario_json`, but also writes the time at which the run ends as the `until` field.
-pub fn format_scenario_json_until(recording: &Recording, until: Option<Micros>) -> String {
-    let document = |recording: &Recording, until: Option<Micros>| {
-        let until = until.map(DurationValue);
-        json_pretty::format_document(&ScenarioDocument { until, ..ScenarioDocument::from_recording(recording) })
-    };
-    let text = document(recording, until);
+    let document = |recording: &Recording| json_pretty::format_document(&ScenarioDocument::from_recording(recording));
+    let text = document(recording);
     let Some(choices) = recording.scenario.choices() else { return text };
-    let others = choices.others.iter().map(|option| document(&Recording::new(option.scenario.clone()), option.until));
+    let others = choices.others.iter().map(|option| document(&Recording::new(option.scenario.clone())));
     let mut options: Vec<Json> = others.map(|text| parser::parse(&text).unwrap_or_default()).collect();
     options.insert(choices.default_index, parser::parse(&text).unwrap_or_default());
     json_pretty::format_document(&document_with_choices(choices, &options))
 }
 
-/// Converts a recording to a `Json` tree, for embedding in another document.
-pub fn scenario_to_json(recording: &Recording) -> Json {
+/// The tree of a recording's scenario file.
+pub(crate) fn file_to_json(recording: &Recording) -> Json {
     parser::parse(&format_scenario_json(recording)).unwrap_or_default()
+}
+
+/// Converts a recording to a `Json` tree for embedding in another document, which has its own `until`.
+pub fn scenario_to_json(recording: &Recording) -> Json {
+    let mut endless = recording.clone();
+    endless.scenario.until = None;
+    file_to_json(&endless)
 }
 
 /// Formats a recording as a YAML scenario file. The output always starts with `title`, even if that is empty.
 pub fn format_scenario_yaml(recording: &Recording) -> String {
-    let yaml = to_yaml(&scenario_to_json(recording));
+    let yaml = to_yaml(&file_to_json(recording));
     if yaml.starts_with("title:") { yaml } else { format!("title: \"\"\n{yaml}") }
 }
 
@@ -64,7 +63,7 @@ impl ScenarioDocument {
             regions,
             seed: Some(scenario.seed),
             first_leader: Json::default(),
-            until: None,
+            until: scenario.until.map(DurationValue),
             settings: if algorithm.code().is_some() { Json::default() } else { settings_to_json(scenario).into() },
             without: if disabled == 0 { Json::default() } else { disabled_rules_to_json(disabled, algorithm) },
             network: changed_settings(&scenario.network),

@@ -18,7 +18,6 @@ use super::error::{DocumentError, ErrorList, Located, MAX_ERRORS};
 use super::fields::expect_list;
 use super::scenario::first_leader::process_name;
 use super::scenario::script::line_entries;
-use super::scenario::until_field;
 use super::{aliases, duration_to_string};
 use crate::setup::has_only_leader_writes;
 use crate::syntax::parser::Json;
@@ -72,7 +71,7 @@ pub fn script_warnings(recording: &Recording, json: &Json) -> Vec<DocumentError>
 pub fn outcome_warnings(recording: &Recording, json: &Json, plan: StoryPlanner) -> Vec<DocumentError> {
     let check = || {
         recording.scenario.captions.first()?;
-        let story = plan(recording, None, until_field(json))?;
+        let story = plan(recording, None, recording.scenario.until)?;
         Some(script_checker(recording, json)?.outcome_warnings(&story))
     };
     check().unwrap_or_default()
@@ -86,7 +85,7 @@ fn script_checker<'a>(recording: &'a Recording, json: &Json) -> Option<Checker<'
         return None;
     }
     let trace = ScriptTrace::of_script(recording, max_steps(recording))?;
-    let until = until_field(json).filter(|_| scenario.is_narrated());
+    let until = scenario.until.filter(|_| scenario.is_narrated());
     Some(Checker { recording, lines, places, trace, until, reruns_left: MAX_RERUNS })
 }
 
@@ -94,7 +93,7 @@ fn script_checker<'a>(recording: &'a Recording, json: &Json) -> Option<Checker<'
 pub fn button_warnings(recording: &Recording, json: &Json, plan: StoryPlanner) -> Vec<DocumentError> {
     let check = || {
         let (button, input) = (recording.scenario.button()?, Located::root(json).child("figure")?.child("button")?);
-        let at = plan(recording, None, until_field(json))?.to;
+        let at = plan(recording, None, recording.scenario.until)?.to;
         let (trace, press) = ScriptTrace::of_button(recording, at, max_steps(recording))?;
         if let Some(message) = no_effect_message(button.actions.last()?, press, &recording.scenario) {
             return Some(vec![Place::of(&input).warn(message)]);

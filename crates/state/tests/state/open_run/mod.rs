@@ -12,6 +12,7 @@ mod playback;
 mod saving;
 mod seeking;
 mod selection;
+mod source;
 mod step_animations;
 mod step_diagram;
 mod steps;

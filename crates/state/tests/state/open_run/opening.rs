@@ -83,7 +83,7 @@ fn an_invalid_scenario_changes_nothing() {
     let mut invalid = run.recording().clone();
     invalid.scenario.nodes = 0;
     assert!(run.open_recording(invalid.clone(), SeekTarget::End).is_err());
-    assert!(run.apply_edit(&invalid).is_err());
+    assert!(run.apply_edit(&invalid, "").is_err());
     run.replay_variant(invalid.clone(), 0);
     run.restart_recording(invalid, 0);
     assert_eq!(run.take_update(), Update::default());

@@ -1,12 +1,13 @@
 //! Undo and redo of edits to the scenario text.
 
 use super::*;
+use conclave_formats::document::format_scenario_yaml;
 use conclave_state::open_run::EditHistory;
 
 fn edit_title(run: &mut OpenRun, title: &str) {
     let mut edited = run.recording().clone();
     edited.scenario.title = title.into();
-    assert!(run.apply_edit(&edited).unwrap());
+    assert!(run.apply_edit(&edited, &format_scenario_yaml(&edited)).unwrap());
 }
 
 #[test]
@@ -14,7 +15,7 @@ fn an_edit_pauses_and_keeps_the_time_and_the_speed() {
     let mut run = raft();
     run.set_speed(2);
     run.play();
-    run.apply_edit(&setup("bully").recording()).unwrap();
+    run.apply_edit(&setup("bully").recording(), "algorithm: bully").unwrap();
     assert_eq!((run.now(), run.fixed_speed(), run.is_playing()), (SECOND, Some(2), false));
 }
 

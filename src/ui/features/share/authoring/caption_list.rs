@@ -4,6 +4,7 @@ use super::draft::{Draft, format_time, single_line};
 use super::preview::Preview;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::playback::Placeholder;
+use conclave_engine::scenarios::Caption;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::figure_draft::remove_caption;
 use conclave_text::{format_list, t};
@@ -29,12 +30,27 @@ pub fn CaptionList(draft: Draft, preview: Preview, typed: RwSignal<String>) -> i
             draft.session().announcer().announce(&t!("authoring-caption-added", time = format_time(at)));
         }
     };
+    // The captions before and after each deletion. Undoing one after another edit would lose that edit.
+    let deletions = RwSignal::new(Vec::<(Vec<Caption>, Vec<Caption>)>::new());
+    let can_undo = move || {
+        deletions.with(|all| all.last().is_some_and(|(_, after)| draft.with_scenario(|it| it.captions == *after)))
+    };
+    let undo = move |_| {
+        let Some((before, _)) = deletions.write().pop() else { return };
+        if let Some(button) = add_button.get_untracked() {
+            let _ = button.focus();
+        }
+        draft.edit(error, |scenario| scenario.captions = before);
+    };
     let remove = move |index: usize| {
         let times = draft.times().get_untracked();
         if let Some(button) = add_button.get_untracked() {
             let _ = button.focus();
         }
+        let before = untrack(|| draft.with_scenario(|scenario| scenario.captions.clone()));
         draft.edit(error, |scenario| remove_caption(scenario, index, &times));
+        let after = untrack(|| draft.with_scenario(|scenario| scenario.captions.clone()));
+        deletions.update(|deletions| deletions.push((before, after)));
         draft.session().announcer().announce(t!("authoring-caption-deleted"));
     };
     // Editing a text leaves `times` unchanged, so the rows stay and keep the focus.
@@ -76,6 +92,7 @@ pub fn CaptionList(draft: Draft, preview: Preview, typed: RwSignal<String>) -> i
                 {t!("authoring-placeholders-hint", placeholders = format_list(&Placeholder::GENERAL.map(|it| it.text().to_owned())))}
             </p>
             <ol class="author-captions">{rows}</ol>
+            <button class="btn" class:gone=move || !can_undo() on:click=undo>{t!("authoring-caption-restore")}</button>
         </section>
     }
 }

@@ -7,7 +7,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::{Figure, Scenario};
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::check_figure;
-use conclave_formats::figure_draft::{actions_as_script, as_figure, caption_times};
+use conclave_formats::figure_draft::{actions_as_script, as_figure, caption_times, figure_text};
 use conclave_text::{format_instant, printable, t};
 use leptos::prelude::*;
 
@@ -18,6 +18,7 @@ const SETTLE_MS: u32 = 350;
 pub struct Draft {
     session: Session,
     figure: Memo<Recording>,
+    text: Memo<String>,
     times: Memo<Vec<Option<Micros>>>,
     settled: Trigger,
     timer: Timer,
@@ -35,11 +36,15 @@ impl Draft {
             settled.track();
             script.with(|script| as_figure(&session.recording(), script.as_deref()))
         });
+        let text = Memo::new(move |_| {
+            session.generation().track();
+            figure.with(|figure| session.with_run(|run| figure_text(figure, run.source())))
+        });
         let times = Memo::new(move |_| {
             session.setup().track();
             caption_times(&session.recording())
         });
-        Draft { session, figure, times, settled, timer: Timer::default() }
+        Draft { session, figure, text, times, settled, timer: Timer::default() }
     }
 
     pub fn session(self) -> Session {
@@ -49,6 +54,11 @@ impl Draft {
     /// The finished figure, with the user's actions in its script.
     pub fn figure(self) -> Memo<Recording> {
         self.figure
+    }
+
+    /// The finished figure as a scenario file.
+    pub fn text(self) -> Memo<String> {
+        self.text
     }
 
     /// Whether the figure is a series of steps, which the time controls can't tell apart.

@@ -80,6 +80,6 @@ pub fn Gallery(session: Session, preview: Preview) -> impl IntoView {
 fn open_figure(session: Session, text: &str) -> Result<(), ErrorMessage> {
     let (recording, _) = validate_scenario(text)?;
     let start = SeekTarget::At(CaptionTrack::resolve(&recording).cues().first().map_or(0, |cue| cue.at));
-    let opened = autosave::with_history_entry(session, || session.open_recording(recording, start));
+    let opened = autosave::with_history_entry(session, || session.open_file(recording, text, start));
     opened.map(drop).map_err(ErrorMessage::from)
 }

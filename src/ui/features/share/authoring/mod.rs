@@ -18,7 +18,7 @@ use button_fields::ButtonFields;
 use caption_list::CaptionList;
 use conclave_formats::url::PageKind;
 use conclave_text::t;
-use draft::Draft;
+use draft::{Draft, format_time};
 use gallery::Gallery;
 use layer_fields::LayerFields;
 use leptos::prelude::*;
@@ -50,6 +50,7 @@ fn FigureTab(session: Session, base_url: BaseUrl, shows_answers: bool, typed: Rw
         overlays.share.set(false);
         overlays.editor.set(true);
     };
+    let end = move || draft.with_scenario(|scenario| scenario.until.map(format_time));
     // The fields keep what the author types, so they start afresh when a figure from the gallery replaces the run.
     let fields = move || {
         session.generation().track();
@@ -68,6 +69,7 @@ fn FigureTab(session: Session, base_url: BaseUrl, shows_answers: bool, typed: Rw
             </div>
             <div class="author-fields">
                 {fields}
+                {move || end().map(|time| view! { <p class="hint" data-what="until">{t!("authoring-until", time)}</p> })}
                 <p class="hint">
                     {t!("authoring-more")} " "
                     <button class="linkish" on:click=edit_as_text>{t!("authoring-edit-as-text")}</button>

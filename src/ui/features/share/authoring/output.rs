@@ -9,7 +9,7 @@ use crate::ui::features::share::gif::load_gif_panel;
 use crate::ui::features::share::press_option::with_press_option;
 use crate::ui::widgets::copy_button::CopyField;
 use conclave_engine::playback::Recording;
-use conclave_formats::figure_draft::{code_block, figure_text};
+use conclave_formats::figure_draft::code_block;
 use conclave_output::embed::Block;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -25,7 +25,7 @@ enum Format {
 pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl IntoView {
     let format = RwSignal::new(Format::CodeBlock);
     let hosts_script = RwSignal::new(false);
-    let text = Memo::new(move |_| draft.figure().with(figure_text));
+    let text = draft.text();
     let formats = [
         (Format::CodeBlock, t!("authoring-format-code-block")),
         (Format::Html, t!("authoring-format-html")),

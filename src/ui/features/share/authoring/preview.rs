@@ -11,7 +11,6 @@ use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::scope::Scope;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::{MILLISECOND, Micros};
-use conclave_formats::figure_draft::figure_text;
 use conclave_output::embed::Block;
 use conclave_render::story::Story;
 use conclave_text::t;
@@ -55,7 +54,7 @@ impl Preview {
         Preview {
             draft,
             container: NodeRef::new(),
-            text: Memo::new(move |_| draft.figure().with(figure_text)),
+            text: draft.text(),
             state: StoredValue::new(ElementState::default()),
             problem: RwSignal::new(String::new()),
             is_moving: RwSignal::new(false),
@@ -125,7 +124,9 @@ impl Preview {
     }
 
     fn span(self, start: Option<Micros>) -> Range<Micros> {
-        let story = self.draft.figure().with_untracked(|figure| Story::plan(figure, start, None));
+        let story = self.draft.figure().with_untracked(|figure| {
+            Story::plan(figure, start, figure.scenario.until.filter(|&until| start.unwrap_or(0) < until))
+        });
         story.map_or(0..0, |story| story.span().from..story.span().to)
     }
 

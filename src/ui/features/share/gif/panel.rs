@@ -43,7 +43,7 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
         assets.set(Some(Arc::new((styles, font))));
     });
     let run = StoredValue::new(recording.clone());
-    let suggested = choose_span(&recording, None, None).ok();
+    let suggested = choose_span(&recording, None, recording.story_end()).ok();
     let range = match suggested {
         // The first frame should already show the first caption.
         Some(chosen) if recording.scenario.is_narrated() => {

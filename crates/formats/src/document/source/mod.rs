@@ -1,0 +1,136 @@
+//! Keeps a scenario file as its author wrote it, while the run that came from it changes.
+//!
+//! A `Recording` lacks a file's comments and spelling, and the fields that only the parser reads, such as `first_leader`.
+//! So a changed run is written by applying its changes to the file. Each result is parsed again, and is used only if it
+//! gives that run.
+
+mod script;
+
+use super::scenario::first_leader::FIRST_LEADER_FIELD;
+use super::scenario::writer::file_to_json;
+use super::{aliases, parse_scenario, scenario_from_json};
+use crate::syntax::parser::{self, Json, Member, Value, first_significant_char};
+use crate::syntax::{extract_fenced_block, json_pretty, to_json_line, to_yaml, unwrap_pasted_text, update_text};
+use conclave_engine::playback::{Recording, ScriptTrace, step_budget};
+use conclave_engine::scenarios::{ScriptLine, Trigger};
+
+/// The document in a text that was imported or applied. Only a Markdown fence or an email around it is removed.
+pub fn source_text(text: &str) -> String {
+    let unwrapped = unwrap_pasted_text(text);
+    let is_map = parser::parse(text).is_ok_and(|json| matches!(json.value, Value::Map(_)));
+    if !is_map && let Some(inside) = extract_fenced_block(&unwrapped) {
+        return inside.trim_start_matches('\n').into();
+    }
+    if unwrapped == text.replace("\r\n", "\n") { text.into() } else { unwrapped.trim_start_matches('\n').into() }
+}
+
+/// Whether a document is written in braces, rather than as indented YAML.
+pub fn is_json(text: &str) -> bool {
+    first_significant_char(text) == Some('{')
+}
+
+/// The scenario file for `run`, which came from the file `source`. It is `source` itself if the run hasn't changed.
+pub fn scenario_text(run: &Recording, source: &str) -> String {
+    let format = |json: &Json| if is_json(source) { json_pretty::format_document(json) } else { to_yaml(json) };
+    let (Ok(original), Ok(written)) = (parse_scenario(source), parser::parse(source)) else {
+        return format(&file_to_json(run));
+    };
+    let (before, after) = (file_to_json(&original), file_to_json(run));
+    if before == after {
+        return source.into();
+    }
+    // The parser puts settings in an order of its own.
+    let run = &scenario_from_json(&after).unwrap_or_else(|_| run.clone());
+    let mut changed = written.clone();
+    apply_changes(&mut changed, &before, &after);
+    let with_script = |pins_waits| {
+        let mut document = changed.clone();
+        script::update(&mut document, &written, &original, [&before, &after], pins_waits);
+        document
+    };
+    // The user's actions can make another node win the first election, or move the moment that a `wait` counts from.
+    let documents = [with_script(false), with_script(true), with_other_fields(after.clone(), &written)];
+    let documents = documents.into_iter().flat_map(|document| [document.clone(), with_fixed_seed(document, run)]);
+    let texts = documents.flat_map(|document| [update_text(source, &written, &document), Some(format(&document))]);
+    let mut texts = texts.flatten();
+    texts
+        .find(|text| parse_scenario(text).is_ok_and(|parsed| is_same_run(parsed, run)))
+        .unwrap_or_else(|| format(&after))
+}
+
+/// Changes the fields of `written` in which the generated documents `before` and `after` differ.
+fn apply_changes(written: &mut Json, before: &Json, after: &Json) {
+    let (Value::Map(fields), Value::Map(old), Value::Map(new)) = (&mut written.value, &before.value, &after.value)
+    else {
+        written.value = after.value.clone();
+        return;
+    };
+    for removed in old.iter().filter(|old| after.member(&old.name).is_none()) {
+        if let Some(index) = aliases::position(fields, &removed.name) {
+            fields.remove(index);
+        }
+    }
+    for member in new {
+        let old = before.member(&member.name).map(|old| &old.json);
+        if old.map(to_json_line) == Some(to_json_line(&member.json)) {
+            continue;
+        }
+        match aliases::position(fields, &member.name) {
+            Some(index) => apply_changes(&mut fields[index].json, old.unwrap_or(&Json::default()), &member.json),
+            None => fields.push(Member::new(&member.name, member.json.clone())),
+        }
+    }
+}
+
+/// A generated document, with the fields of `written` that no recording holds.
+fn with_other_fields(generated: Json, written: &Json) -> Json {
+    let (Value::Map(generated), Value::Map(written)) = (generated.value, &written.value) else {
+        return Json::default();
+    };
+    let is_other = |member: &&Member| {
+        ["$schema", FIRST_LEADER_FIELD, "faults"].contains(&member.name.as_str()) || member.name.starts_with("x-")
+    };
+    written.iter().filter(is_other).cloned().chain(generated).collect()
+}
+
+/// Sets the run's seed, and turns `first_leader` into a field that the parser ignores.
+fn with_fixed_seed(mut document: Json, run: &Recording) -> Json {
+    if let Value::Map(fields) = &mut document.value {
+        disable_field(fields, FIRST_LEADER_FIELD);
+        if !fields.iter().any(|field| field.name == "seed") {
+            fields.push(Member::new("seed", run.scenario.seed));
+        }
+    }
+    document
+}
+
+/// Renames a field to start with `x-`, so that the parser ignores it and the author still has it.
+fn disable_field(fields: &mut Vec<Member>, name: &str) {
+    let Some(index) = fields.iter().position(|field| field.name == name) else { return };
+    let disabled = Member::new(format!("x-{name}"), fields.remove(index).json);
+    fields.retain(|field| field.name != disabled.name);
+    fields.push(disabled);
+}
+
+/// A `wait` is parsed as a delay in a script without captions, and as a fixed time in a script with them. Either is
+/// the same run if the action comes at the same time.
+fn is_same_run(mut parsed: Recording, run: &Recording) -> bool {
+    if parsed == *run {
+        return true;
+    }
+    let times = |recording: &Recording| {
+        let trace = ScriptTrace::of_script(recording, step_budget(recording))?;
+        let lines = recording.scenario.script_lines().into_iter().zip(trace.lines);
+        let actions = lines.filter(|(line, _)| matches!(line, ScriptLine::Action(_)));
+        Some(actions.map(|(_, outcome)| outcome.at).collect::<Vec<_>>())
+    };
+    let as_parsed = parsed.clone();
+    for (entry, wanted) in parsed.scenario.script.iter_mut().zip(&run.scenario.script) {
+        if let (Trigger::At(..), Trigger::After(..)) | (Trigger::After(..), Trigger::At(..)) =
+            (entry.trigger, wanted.trigger)
+        {
+            entry.trigger = wanted.trigger;
+        }
+    }
+    parsed == *run && times(&as_parsed) == times(run)
+}

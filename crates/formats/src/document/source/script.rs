@@ -1,0 +1,122 @@
+//! Applies the changes in a run's script to the entries that the author wrote, so that the others stay as they are.
+
+use super::disable_field;
+use crate::document::Located;
+use crate::document::parse::remove_extension_fields;
+use crate::document::scenario::figure::{CAPTION_FIELD, WITH_ACTION};
+use crate::document::scenario::script::line_entries;
+use crate::document::scenario::triggers::WAIT_FIELD;
+use crate::syntax::parser::{Json, Member, Value};
+use crate::syntax::to_json_line;
+use conclave_engine::playback::Recording;
+use conclave_engine::scenarios::ScriptLine;
+
+const SCRIPT_FIELD: &str = "script";
+/// The fields that a generated entry uses in place of `wait`.
+const TIME_FIELDS: [&str; 2] = ["at", "after"];
+
+/// An entry as the author wrote it, and as Conclave writes it. An entry that changes several settings becomes several.
+struct WrittenEntry<'a> {
+    written: &'a Json,
+    generated: &'a [Json],
+}
+
+/// Sets the script of `document`. `written` is the author's file, which gave the run `original`. `before` and `after`
+/// are the generated files of that run and of the changed one. With `pins_waits`, each `wait` gets a fixed time.
+pub fn update(
+    document: &mut Json,
+    written: &Json,
+    original: &Recording,
+    [before, after]: [&Json; 2],
+    pins_waits: bool,
+) {
+    let Value::Map(fields) = &mut document.value else { return };
+    let Some(script) = fields.iter_mut().find(|field| field.name == SCRIPT_FIELD) else { return };
+    // In a figure with choices, each option may have a script of its own.
+    let Some(old) = written_entries(written, original, entries(before)) else { return };
+    let mut old = old.as_slice();
+    let mut new = entries(after);
+    let mut updated = Vec::new();
+    while let Some(first) = new.first() {
+        let Some(index) = find_entry(old, new) else {
+            updated.push(Json::from(first.value.clone()));
+            new = &new[1..];
+            continue;
+        };
+        let (taken, rest) = new.split_at(old[index].generated.len());
+        updated.push(old[index].updated(taken, pins_waits));
+        old = &old[index + 1..];
+        new = rest;
+    }
+    script.json.value = Value::List(updated);
+}
+
+fn entries(document: &Json) -> &[Json] {
+    match document.member(SCRIPT_FIELD).map(|script| &script.json.value) {
+        Some(Value::List(entries)) => entries,
+        _ => &[],
+    }
+}
+
+fn written_entries<'a>(written: &'a Json, run: &Recording, generated: &'a [Json]) -> Option<Vec<WrittenEntry<'a>>> {
+    let mut cleaned = written.clone();
+    remove_extension_fields(&mut cleaned);
+    let sources = line_entries(&Located::root(&cleaned), &run.scenario);
+    let lines = run.scenario.script_lines();
+    // A caption that appears with an action is written in that action's entry.
+    let is_entry = |index: &usize| match (lines[..*index].last(), lines[*index]) {
+        (Some(ScriptLine::Action(_)), ScriptLine::Caption(caption)) => caption.trigger != WITH_ACTION,
+        _ => true,
+    };
+    let paths = (0..lines.len()).filter(is_entry).map(|index| Some(sources.get(index)?.path.as_str()));
+    let paths: Vec<&str> = paths.collect::<Option<_>>()?;
+    let groups: Vec<&[&str]> = paths.chunk_by(PartialEq::eq).collect();
+    if paths.len() != generated.len() || groups.len() != entries(written).len() {
+        return None;
+    }
+    let mut rest = generated;
+    let pair = |(group, written): (&[&str], &'a Json)| {
+        Some(WrittenEntry { written, generated: rest.split_off(..group.len())? })
+    };
+    groups.into_iter().zip(entries(written)).map(pair).collect()
+}
+
+/// The old entry that `new` starts with. Failing that, one that differs only in a caption that has since been edited.
+fn find_entry(old: &[WrittenEntry<'_>], new: &[Json]) -> Option<usize> {
+    let starts = |entry: &WrittenEntry<'_>, new: &[Json], key: fn(&Json) -> String| {
+        new.len() >= entry.generated.len() && entry.generated.iter().zip(new).all(|(old, new)| key(old) == key(new))
+    };
+    let is_still_there = |entry: &WrittenEntry<'_>| (0..new.len()).any(|at| starts(entry, &new[at..], to_json_line));
+    let same = old.iter().position(|entry| starts(entry, new, to_json_line));
+    same.or_else(|| old.iter().position(|entry| starts(entry, new, without_caption) && !is_still_there(entry)))
+}
+
+fn without_caption(entry: &Json) -> String {
+    to_json_line(&fields(entry).iter().filter(|field| field.name != CAPTION_FIELD).cloned().collect::<Json>())
+}
+
+fn fields(entry: &Json) -> &[Member] {
+    if let Value::Map(fields) = &entry.value { fields } else { &[] }
+}
+
+impl WrittenEntry<'_> {
+    /// The written entry with the caption of the generated entries `new`.
+    fn updated(&self, new: &[Json], pins_wait: bool) -> Json {
+        let caption = |entries: &[Json]| Some(entries.last()?.member(CAPTION_FIELD)?.json.value.clone());
+        let mut updated = fields(self.written).to_vec();
+        if caption(new) != caption(self.generated) {
+            updated.retain(|field| field.name != CAPTION_FIELD);
+            updated.extend(caption(new).map(|text| Member::new(CAPTION_FIELD, text)));
+        }
+        let has_action = fields(&new[0]).iter().any(|field| field.name != CAPTION_FIELD && !is_time(field));
+        if pins_wait && has_action && self.written.member(WAIT_FIELD).is_some() {
+            disable_field(&mut updated, WAIT_FIELD);
+            updated.splice(..0, fields(&new[0]).iter().filter(|field| is_time(field)).cloned());
+        }
+        Json { line: self.written.line, value: Value::Map(updated) }
+    }
+}
+
+fn is_time(field: &Member) -> bool {
+    TIME_FIELDS.contains(&field.name.as_str())
+}

@@ -1,0 +1,58 @@
+//! The scenario file that a run came from. It stays with the run, so that the user gets it back as it was written.
+
+use super::OpenRun;
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::{Scenario, ScenarioError};
+use conclave_formats::document::{format_scenario_json, format_scenario_yaml, scenario_text, source_text};
+use conclave_text::t;
+
+impl OpenRun {
+    /// Like `open_recording`, for the run that was parsed from the scenario file `text`.
+    ///
+    /// # Errors
+    /// Fails if the scenario is invalid, leaving the current run unchanged.
+    pub fn open_file(&mut self, recording: Recording, text: &str, at: SeekTarget) -> Result<bool, ScenarioError> {
+        let has_arrived = self.open_recording(recording, at)?;
+        self.source = Some(source_text(text).into());
+        Ok(has_arrived)
+    }
+
+    /// Forgets the file, before a run that has nothing to do with it opens.
+    pub fn close_file(&mut self) {
+        self.source = None;
+    }
+
+    /// Drops the file, and says so, unless the next run's scenario is a variant of it.
+    pub(super) fn keep_source_for(&mut self, next: &Scenario) {
+        if self.source.take_if(|_| !keeps_story(&self.setup.scenario, next)).is_some() {
+            self.show_notice(t!("files-source-left").into());
+        }
+    }
+
+    /// The file that the run came from, without the changes made since.
+    pub fn source(&self) -> Option<&str> {
+        self.source.as_deref()
+    }
+
+    /// The run as a scenario file to edit: the user's own with the changes made since, or else generated YAML.
+    pub fn text(&self) -> String {
+        self.updated_source().unwrap_or_else(|| format_scenario_yaml(self.recording()))
+    }
+
+    /// Like `text`, but a generated file is in JSON.
+    pub fn exported_text(&self) -> String {
+        self.updated_source().unwrap_or_else(|| format_scenario_json(self.recording()))
+    }
+
+    fn updated_source(&self) -> Option<String> {
+        Some(scenario_text(self.recording(), self.source()?))
+    }
+}
+
+/// Whether a changed scenario is still the same file, because it has the same algorithm, texts and script.
+fn keeps_story(before: &Scenario, after: &Scenario) -> bool {
+    before.algorithm == after.algorithm
+        && (&before.title, &before.description) == (&after.title, &after.description)
+        && (&before.initial, &before.script) == (&after.initial, &after.script)
+        && (&before.captions, &before.figure, before.until) == (&after.captions, &after.figure, after.until)
+}

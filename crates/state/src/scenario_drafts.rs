@@ -1,0 +1,95 @@
+//! The texts that were typed in "Edit as text" but not applied. A draft ends only when it is applied or edited away.
+
+use conclave_engine::playback::Recording;
+use conclave_formats::document::{format_scenario_yaml, parse_scenario};
+
+/// The oldest draft is dropped beyond this number.
+pub const MAX_DRAFTS: usize = 50;
+
+/// The `run` of a draft that the editor shows only on request.
+const SET_ASIDE: &str = "";
+
+struct Draft {
+    text: String,
+    /// The run that was open when the text was typed, as a generated scenario file.
+    run: String,
+}
+
+/// Oldest first. Each run has at most one.
+#[derive(Default)]
+pub struct ScenarioDrafts(Vec<Draft>);
+
+impl ScenarioDrafts {
+    /// Reads the text from `serialize`.
+    pub fn restore(serialized: &str) -> ScenarioDrafts {
+        let fields: Vec<String> = serde_json::from_str(serialized).unwrap_or_default();
+        let draft = |pair: &[String]| Draft { text: pair[0].clone(), run: in_current_spelling(&pair[1]) };
+        ScenarioDrafts(fields.chunks_exact(2).map(draft).collect())
+    }
+
+    /// A JSON list in which each text is followed by its run. `None` if there are no drafts.
+    pub fn serialize(&self) -> Option<String> {
+        let fields: Vec<&String> = self.0.iter().flat_map(|draft| [&draft.text, &draft.run]).collect();
+        serde_json::to_string(&fields).ok().filter(|_| !fields.is_empty())
+    }
+
+    /// The draft that was typed while `run` was open.
+    pub fn of(&self, run: &Recording) -> Option<&str> {
+        Some(&self.0[self.position(run)?].text)
+    }
+
+    /// Whether there is a draft that differs from the text in the editor.
+    pub fn has_other_than(&self, shown: &str) -> bool {
+        self.0.iter().any(|draft| draft.text != shown)
+    }
+
+    /// Replaces the draft of `run`. `None` means that the editor shows the run's own text.
+    pub fn set(&mut self, run: &Recording, text: Option<String>) {
+        if let Some(index) = self.position(run) {
+            self.0.remove(index);
+        }
+        if let Some(text) = text {
+            self.push(Draft { text, run: format_scenario_yaml(run) });
+        }
+    }
+
+    /// Takes the draft of `run` out of the editor. `bring_back` can still reach it.
+    pub fn set_aside(&mut self, run: &Recording) {
+        if let Some(index) = self.position(run) {
+            let draft = self.0.remove(index);
+            self.keep(draft.text);
+        }
+    }
+
+    /// Adds a text that `bring_back` can reach.
+    pub fn keep(&mut self, text: String) {
+        self.push(Draft { text, run: SET_ASIDE.into() });
+    }
+
+    /// Makes the latest draft other than `shown` the draft of `run`. Repeated calls go through all drafts in turn.
+    pub fn bring_back(&mut self, run: &Recording, shown: &str) {
+        let Some(index) = self.0.iter().rposition(|draft| draft.text != shown) else { return };
+        let chosen = self.0.remove(index);
+        if let Some(index) = self.position(run) {
+            let replaced = self.0.remove(index);
+            self.0.insert(0, Draft { run: SET_ASIDE.into(), ..replaced });
+        }
+        self.set(run, Some(chosen.text));
+    }
+
+    fn push(&mut self, draft: Draft) {
+        self.0.retain(|other| other.run != SET_ASIDE || other.text != draft.text);
+        self.0.push(draft);
+        self.0.drain(..self.0.len().saturating_sub(MAX_DRAFTS));
+    }
+
+    fn position(&self, run: &Recording) -> Option<usize> {
+        let run = format_scenario_yaml(run);
+        self.0.iter().position(|draft| draft.run == run)
+    }
+}
+
+/// A run's text as this release writes it, because an earlier one may have stored it.
+fn in_current_spelling(text: &str) -> String {
+    parse_scenario(text).map_or_else(|_| text.into(), |run| format_scenario_yaml(&run))
+}

@@ -1,0 +1,239 @@
+//! A scenario file comes back as it was written, and keeps its fields when the run changes.
+
+use super::*;
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::Figure;
+use conclave_engine::sim::Pcg;
+use conclave_formats::document::{format_scenario_json, is_json, parse_scenario, scenario_schema};
+use conclave_formats::figure_draft::{actions_as_script, as_figure, code_block, figure_text};
+use conclave_formats::syntax::parser::{self, Json, Value};
+use conclave_formats::syntax::to_json_line;
+use conclave_test_support::repo::{entries, path};
+
+const STORY: &str = r#"# Who wins?
+algorithm: raft
+nodes: [alice, bob, carol]   # three are enough
+first_leader: bob
+
+script:
+  # The calm before
+  - { when: elected, caption: "bob leads." }
+  - wait: 1s
+    crash: leader   # the point
+    caption: Nobody leads.
+  - { wait: 2s, restart: leader }
+until: 6s
+# The end
+"#;
+
+/// A value for each field of the schema, by its standard name. Fields in one group exclude each other.
+const SAMPLES: &[&[(&str, &str)]] = &[
+    &[("$schema", "scenario.schema.json")],
+    &[("title", "'A title: quoted'")],
+    &[("about", "Größe")],
+    &[("nodes", "[a, b, c]")],
+    &[("names", "{ store: disk }")],
+    &[("regions", "{ east: [1, 2], west: [3] }")],
+    &[("seed", "12"), ("first_leader", "3")],
+    &[("until", "7.5s")],
+    &[("network", "\n  latency: [5ms, 0.015s] # fast")],
+    &[("pauses", "{ every: 1min, length: 20ms }")],
+    &[("work", "{ job: database }")],
+    &[("store", "{ fencing: on }")],
+    &[("links", "\n- { from: 1, to: 2, latency: 12ms }")],
+    &[("initial", "{ 1: { disk_time: 1ms } }")],
+    &[("faults", "[crash, pause]")],
+    &[("script", "\n  - { at: 1s, caption: Calm. }\n  # Now\n  - { wait: 1s, pause: 1 }\n  - { wait: 1s, resume: 1 }")],
+    &[("figure", "{ show: [terms] }")],
+    &[("interventions", "[{ at: 2500ms, isolate: 1 }]")],
+    &[("x-notes", "[anything]")],
+];
+
+/// Each algorithm's own fields. The web app never reads `code_file`, and tests of custom code need its engine.
+const ALGORITHMS: &[&[(&str, &str)]] = &[
+    &[("algorithm", "raft"), ("settings", "{ heartbeat: 50ms, pre_vote: true }"), ("without", "[R-5]")],
+    &[("algorithm", "bully"), ("ids", "[4, 7, 9]")],
+    &[("algorithm", "kafka"), ("app", "true")],
+];
+const UNTESTED: [&str; 2] = ["code", "code_file"];
+
+fn opened(text: &str) -> OpenRun {
+    let mut run = raft();
+    let recording = parse_scenario(text).unwrap_or_else(|errors| panic!("{text}{errors:?}"));
+    run.open_file(recording, text, SeekTarget::START).expect("a valid run");
+    run
+}
+
+fn reloaded(run: &OpenRun) -> OpenRun {
+    let mut restored = raft();
+    assert!(restored.restore(&run.serialize("#/play"), "#/play", false));
+    restored
+}
+
+fn figure(run: &OpenRun) -> (Recording, String) {
+    let figure = as_figure(run.recording(), actions_as_script(run.recording()).as_deref());
+    let text = figure_text(&figure, run.source());
+    (figure, text)
+}
+
+/// Checks that the run's file describes the run, and returns that file.
+#[track_caller]
+fn checked_text(run: &OpenRun) -> String {
+    let text = reloaded(run).exported_text();
+    let parsed = parse_scenario(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"));
+    assert_eq!(format_scenario_json(&parsed), format_scenario_json(run.recording()), "{text}");
+    text
+}
+
+fn field(text: &str, name: &str) -> Option<String> {
+    parser::parse(text).expect("a document").member(name).map(|member| to_json_line(&member.json))
+}
+
+fn random_file(rng: &mut Pcg) -> Vec<(&'static str, &'static str)> {
+    let mut pick = |count: usize| rng.between(0, count as u64 - 1) as usize;
+    let mut fields = ALGORITHMS[pick(ALGORITHMS.len())].to_vec();
+    let has_app = fields.iter().any(|(name, _)| *name == "app");
+    let is_raft = fields[0].1 == "raft";
+    for group in SAMPLES {
+        let (name, value) = group[pick(group.len())];
+        let applies = match name {
+            "work" | "store" | "names" => !has_app,
+            "first_leader" | "initial" => is_raft,
+            _ => true,
+        };
+        if name == "nodes" || applies && pick(3) > 0 {
+            fields.insert(pick(fields.len() + 1), (name, value));
+        }
+    }
+    fields
+}
+
+#[test]
+fn the_samples_cover_the_schema() {
+    let schema = parser::parse(&scenario_schema()).expect("JSON");
+    let Some(Json { value: Value::Map(fields), .. }) = schema.member("properties").map(|it| &it.json) else { panic!() };
+    let sampled: Vec<&str> = SAMPLES.iter().chain(ALGORITHMS).flat_map(|group| group.iter().map(|it| it.0)).collect();
+    assert!(fields.len() > 20);
+    for name in fields.iter().map(|field| conclave_formats::document::aliases::standard(&field.name)) {
+        assert!(sampled.contains(&name) || UNTESTED.contains(&name), "{name} needs a sample");
+    }
+}
+
+#[test]
+fn every_field_survives_a_reload_an_action_and_a_figure() {
+    for seed in 0..24 {
+        let fields = random_file(&mut Pcg::new(seed, 0));
+        let yaml: String = fields.iter().map(|(name, value)| format!("# About {name}\n{name}: {value}\n")).collect();
+        let json = to_json_line(&parser::parse(&yaml).expect("YAML"));
+        for text in [yaml.replace('\n', "\r\n"), json, yaml] {
+            let mut run = opened(&text);
+            assert_eq!(checked_text(&run), text);
+            run.seek(4 * SECOND);
+            run.apply_action(crash(2));
+            let (figure, figure_text) = figure(&reloaded(&run));
+            assert_eq!(parse_scenario(&figure_text).expect("a figure"), figure);
+            for (written, changed) in
+                [(checked_text(&run), ["interventions"; 2]), (figure_text, ["interventions", "script"])]
+            {
+                for (name, _) in fields.iter().filter(|(name, _)| !changed.contains(name)) {
+                    assert_eq!(field(&written, name), field(&text, name), "{name} in\n{written}");
+                }
+                assert_eq!(written.matches("# About").count(), text.matches("# About").count(), "{written}");
+                assert_eq!(written.matches("wait").count(), text.matches("wait").count(), "{written}");
+            }
+        }
+    }
+}
+
+#[test]
+fn every_bundled_file_keeps_its_lines() {
+    let files = entries(path("assets/figures")).chain(entries(path("docs/examples")));
+    let texts = files.filter_map(|file| std::fs::read_to_string(file.path()).ok());
+    let texts: Vec<String> = texts.filter(|text| parse_scenario(text).is_ok() && !is_json(text)).collect();
+    assert!(texts.len() > 15);
+    for text in texts {
+        let mut run = opened(&text);
+        assert!(figure(&run).1.starts_with(&text), "{text}");
+        if run.recording().actions.is_empty() {
+            run.seek(90 * SECOND);
+            run.apply_action(crash(1));
+            assert!(checked_text(&run).starts_with(&text), "{text}");
+        }
+    }
+}
+
+#[test]
+fn an_action_is_appended_and_undoing_it_restores_the_file() {
+    let mut run = opened(STORY);
+    run.seek(5 * SECOND);
+    run.apply_action(crash(1));
+    assert_eq!(checked_text(&run), format!("{STORY}interventions:\n  - {{ at: 5s, crash: alice }}\n"));
+    let scripted = STORY.replace("until", "  - { at: 5s, crash: alice }\nuntil") + "figure: {}\n";
+    assert_eq!(figure(&run).1, scripted);
+    run.undo();
+    assert_eq!(run.text(), STORY);
+}
+
+#[test]
+fn editing_a_caption_changes_only_its_entry() {
+    let mut run = opened(STORY);
+    let mut captions = run.recording().scenario.captions.clone();
+    captions[0].text = "New".into();
+    run.set_figure(captions, Some(Figure::default()));
+    assert_eq!(checked_text(&run), STORY.replace("\"bob leads.\"", "New") + "figure: {}\n");
+}
+
+#[test]
+fn the_first_caption_keeps_a_wait() {
+    let text = "algorithm: raft\nscript:\n  - { at: 1s, crash: leader }\n  - { wait: 1s, restart: leader }\n";
+    let mut run = opened(text);
+    let mut scenario = run.recording().scenario.clone();
+    scenario.add_caption_at(3 * SECOND, "Back");
+    run.set_figure(scenario.captions, None);
+    assert_eq!(run.text(), format!("{text}  - {{ at: 3s, caption: Back }}\n"));
+}
+
+#[test]
+fn fields_that_an_action_has_made_untrue_are_kept_but_disabled() {
+    let mut run = opened(STORY);
+    run.apply_action(crash(2));
+    let text = checked_text(&run);
+    assert_eq!(field(&text, "x-first_leader").as_deref(), Some("\"bob\""));
+    assert!(text.contains("x-wait: 1s") && text.contains("# The calm before") && text.contains("until: 6s"), "{text}");
+}
+
+#[test]
+fn the_file_stays_with_its_run() {
+    let mut run = opened(STORY);
+    run.reset();
+    assert_eq!(run.text(), STORY);
+    let edited = "algorithm: bully # other\n";
+    run.apply_edit(&parse_scenario(edited).unwrap(), edited).unwrap();
+    run.undo();
+    assert_eq!(run.text(), STORY);
+    run.redo();
+    run.change_setup(run.setup().clone().with_nodes(7));
+    assert_eq!(run.text(), format!("{edited}nodes: 7\n"));
+    run.change_setup(setup("raft"));
+    assert_told(&mut run, "without your scenario file");
+    assert_eq!(run.source(), None);
+}
+
+#[test]
+fn a_link_keeps_the_end_of_the_story() {
+    let mut run = raft();
+    let link = conclave_formats::link::ShareLink::parse(&opened(STORY).link().encode()).unwrap();
+    run.open_link(&link, 0, None).unwrap();
+    assert_eq!(run.recording().story_end(), Some(6 * SECOND));
+    run.seek(7 * SECOND);
+    run.apply_action(crash(1));
+    assert_eq!(run.recording().story_end(), None);
+}
+
+#[test]
+fn a_pasted_file_loses_only_what_surrounds_it() {
+    let quoted: String = STORY.lines().map(|line| format!("> {line}\n")).collect();
+    for pasted in [format!("Try this:\n\n```yaml\n{STORY}```\nBye"), code_block(STORY.trim_end()), quoted] {
+        assert_eq!(opened(&pasted).text(), STORY);
+    }
+}
