@@ -3,6 +3,7 @@
 use super::router;
 use crate::ui::browser::loading::catalogs;
 use crate::ui::browser::scope::spawn;
+use crate::ui::browser::storage::leave_guard;
 use crate::ui::session::undo::provide_edit_history;
 use leptos::html;
 use leptos::prelude::*;
@@ -10,6 +11,7 @@ use leptos::prelude::*;
 #[component]
 pub fn App() -> impl IntoView {
     provide_edit_history();
+    leave_guard::install();
     let container = NodeRef::<html::Div>::new();
     spawn(async move {
         if catalogs::load_startup().await.is_err() {

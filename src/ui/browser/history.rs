@@ -131,12 +131,14 @@ pub fn defer_state(state: &str) {
     }
 }
 
-/// Writes to session storage. If the storage is full, evicts all deferred history state and tries again.
-pub fn store_with_eviction(key: &str, text: &str) {
-    if !Area::Session.set(key, text) {
-        Area::Session.keys(DEFERRED_KEY_PREFIX).iter().for_each(|old_key| Area::Session.remove(old_key));
-        Area::Session.set(key, text);
+/// Writes to session storage. If the storage is full, evicts all deferred history state and tries again. Returns
+/// whether the text was stored.
+pub fn store_with_eviction(key: &str, text: &str) -> bool {
+    if Area::Session.set(key, text) {
+        return true;
     }
+    Area::Session.keys(DEFERRED_KEY_PREFIX).iter().for_each(|old_key| Area::Session.remove(old_key));
+    Area::Session.set(key, text)
 }
 
 /// Updates the current history entry with the state that `defer_state` saved for it. Does not open its run.

@@ -14,8 +14,10 @@
 //! The open run, logs and unapplied scenario text are in each tab's session storage. Without that, a reload restores
 //! only the run, from the URL.
 
+pub mod leave_guard;
 pub mod persistence;
 pub mod saved_work;
+pub mod tab_work;
 
 use leptos::prelude::window;
 use web_sys::Storage;

@@ -1,9 +1,10 @@
 //! Keeps the user's work in local storage, and reports changes from this tab and from others.
 //!
 //! If local storage rejects a value, the tab keeps it as an unsaved copy: in session storage, or else in memory.
+//! The tab then asks before it closes.
 //! Another tab may save its own value meanwhile, so callers merge the `copies` of a key before they write it.
 
-use super::{Area, persistence};
+use super::{Area, leave_guard, persistence};
 use crate::ui::browser::listeners::add_app_listener;
 use leptos::prelude::*;
 use std::cell::RefCell;
@@ -42,22 +43,35 @@ pub fn read(key: &str) -> Option<String> {
 pub fn write(key: &str, value: &str) -> bool {
     persistence::request();
     let is_saved = Area::Local.set(key, value);
-    if is_saved || !Area::Session.set(key, value) {
-        Area::Session.remove(key);
+    if is_saved {
+        discard_unsaved(key);
+    } else {
+        keep_unsaved(key, value);
     }
-    UNSAVED.with_borrow_mut(|unsaved| match is_saved {
-        true => unsaved.remove(key),
-        false => unsaved.insert(key.into(), value.into()),
-    });
     notify(Some(key));
     is_saved
 }
 
 pub fn remove(key: &str) {
     Area::Local.remove(key);
+    discard_unsaved(key);
+    notify(Some(key));
+}
+
+fn keep_unsaved(key: &str, value: &str) {
+    UNSAVED.with_borrow_mut(|unsaved| unsaved.insert(key.into(), value.into()));
+    if Area::Session.set(key, value) {
+        leave_guard::protect_across_reloads(key);
+    } else {
+        Area::Session.remove(key);
+        leave_guard::protect(key);
+    }
+}
+
+fn discard_unsaved(key: &str) {
     Area::Session.remove(key);
     UNSAVED.with_borrow_mut(|unsaved| unsaved.remove(key));
-    notify(Some(key));
+    leave_guard::release(key);
 }
 
 /// The keys that start with `prefix`, whether saved or not.

@@ -3,7 +3,7 @@
 use super::draft_storage::DraftStorage;
 use super::{NotLoaded, consent_dialog, sandbox};
 use crate::ui::browser::loading::chunk_macro::ChunkLoadError;
-use crate::ui::browser::storage::{saved_work, storage_key};
+use crate::ui::browser::storage::{leave_guard, saved_work, storage_key};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::custom_code::{CodeError, MAX_CODE_BYTES};
 use conclave_state::code_drafts::Draft;
@@ -31,6 +31,8 @@ fn remember(code: &str) {
         scripts.pop();
     }
     saved_work::write(STORAGE_KEY, &serde_json::to_string(&scripts).unwrap_or_default());
+    // The user can approve the scripts again.
+    leave_guard::release(STORAGE_KEY);
 }
 
 /// Loads code from a link, a file or a host page. Asks first, unless the user has run exactly this code before.

@@ -1,6 +1,6 @@
 //! The drafts and solved tasks in an exported progress file. Learn calls this without loading the editor.
 
-use super::draft_storage::{DRAFTS_PREFIX, DraftStorage};
+use super::draft_storage::{self, DRAFTS_PREFIX, DraftStorage};
 use super::tasks::progress;
 use crate::ui::browser::storage::saved_work;
 use conclave_custom::course::Task;
@@ -12,8 +12,19 @@ pub fn export() -> CodeProgress {
     CodeProgress { solved: progress::solved_ids(), drafts: backup::export(&DraftStorage) }
 }
 
+/// Records that the user has the result of `export` in a file, so that closing the tab can't lose it.
+pub fn mark_exported(code: &CodeProgress) {
+    mark_drafts_exported(code);
+    progress::mark_exported();
+}
+
+fn mark_drafts_exported(code: &CodeProgress) {
+    code.drafts.values().flatten().for_each(|text| draft_storage::mark_exported(text));
+}
+
 /// Adds the file's solved tasks and drafts. Returns whether it had any new code.
 pub fn import(code: CodeProgress) -> bool {
+    mark_drafts_exported(&code);
     code.solved.iter().filter_map(|id| Task::by_id(id)).for_each(progress::mark_solved);
     backup::import(&DraftStorage, &code.drafts)
 }

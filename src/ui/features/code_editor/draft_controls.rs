@@ -1,7 +1,6 @@
 //! Opens, downloads and resets the draft, and shows its origin, its other versions and whether it is saved.
 
-use super::draft_storage::DraftStorage;
-use super::leave_guard;
+use super::draft_storage::{DraftStorage, mark_exported};
 use super::workspace::CodeWorkspace;
 use crate::ui::session::file_saving::save_file;
 use conclave_state::code_drafts::Draft;
@@ -28,7 +27,7 @@ pub fn DraftButtons(on_open_file: Callback<File>) -> impl IntoView {
     let download = move |_| {
         let text = workspace.text().get_untracked();
         save_file(session, FILE_NAME, &text, "text/javascript");
-        leave_guard::mark_exported(&text);
+        mark_exported(&text);
     };
     let is_unchanged = move || !workspace.with_draft(Draft::is_edited);
     let reset = move |_| {

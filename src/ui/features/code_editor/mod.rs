@@ -10,7 +10,6 @@ mod draft_controls;
 mod draft_storage;
 mod find_bug;
 mod handler_calls;
-pub mod leave_guard;
 mod opening;
 mod panel;
 mod reference;

@@ -39,7 +39,6 @@ pub struct CodeWorkspace {
 impl CodeWorkspace {
     /// Creates the workspace, which then follows the session's runs.
     pub fn start(session: Session) -> CodeWorkspace {
-        super::leave_guard::install();
         let draft = RwSignal::new(Draft::free(&DraftStorage));
         let workspace = CodeWorkspace {
             session,

@@ -41,7 +41,7 @@ impl EditorTexts {
 
     fn save(self) {
         match self.0.read_value().serialize_draft(page_url().as_deref()) {
-            Some(draft) => history::store_with_eviction(STORAGE_KEY, &draft),
+            Some(draft) => _ = history::store_with_eviction(STORAGE_KEY, &draft),
             None => Area::Session.remove(STORAGE_KEY),
         }
     }

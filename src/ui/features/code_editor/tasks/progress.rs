@@ -1,6 +1,6 @@
 //! Remembers the solved tasks in local storage.
 
-use crate::ui::browser::storage::{saved_work, storage_key};
+use crate::ui::browser::storage::{leave_guard, saved_work, storage_key};
 use conclave_custom::course::Task;
 
 /// Holds the IDs of the solved tasks, separated by spaces.
@@ -32,6 +32,11 @@ pub fn mark_solved(task: Task) {
 /// Whether closing the tab would lose a solved task. Tracks the answer.
 pub fn has_unsaved() -> bool {
     saved_work::has_unsaved(STORAGE_KEY)
+}
+
+/// Records that the user has the solved tasks in a file.
+pub fn mark_exported() {
+    leave_guard::release(STORAGE_KEY);
 }
 
 pub fn task_url(task: Task) -> String {

@@ -2,7 +2,7 @@
 
 use super::storage;
 use crate::ui::browser::downloads::download_url;
-use crate::ui::features::code_editor::{backup as code, leave_guard};
+use crate::ui::features::code_editor::backup as code;
 use conclave_learn::TrainerProgress;
 use conclave_text::messages::trainer::FILE_NAME;
 use conclave_text::t;
@@ -15,7 +15,8 @@ pub fn has_work() -> bool {
 
 pub fn export() {
     let exported = code::export();
-    exported.drafts.values().flatten().for_each(|text| leave_guard::mark_exported(text));
+    code::mark_exported(&exported);
+    storage::mark_exported();
     let text = storage::load().to_json_with_code(exported);
     download_url(&format!("data:application/json,{}", js_sys::encode_uri_component(&text)), FILE_NAME);
 }
@@ -25,7 +26,6 @@ pub fn import(text: &str) -> &'static str {
     let Ok((imported, imported_code)) = TrainerProgress::parse_with_code(text) else {
         return t!("trainer-import-failed");
     };
-    imported_code.drafts.values().flatten().for_each(|text| leave_guard::mark_exported(text));
     storage::update(|progress, _| progress.merge(imported));
     if code::import(imported_code) { t!("trainer-imported-with-code") } else { t!("trainer-imported") }
 }
@@ -33,8 +33,6 @@ pub fn import(text: &str) -> &'static str {
 /// A warning that stays visible while closing the tab would lose work.
 #[component]
 pub fn UnsavedWarning() -> impl IntoView {
-    // A draft may be left from before a reload.
-    leave_guard::install();
     view! {
         <Show when=|| storage::has_unsaved() || code::has_unsaved()>
             <p class="unsaved-warning no-print" role="alert">

@@ -1,6 +1,6 @@
 //! Keeps the learner's progress in local storage. It never leaves the browser.
 
-use crate::ui::browser::storage::{Area, saved_work, storage_key};
+use crate::ui::browser::storage::{Area, leave_guard, saved_work, storage_key};
 use conclave_learn::TrainerProgress;
 use conclave_learn::course::GUIDE_KEY;
 use conclave_learn::review::Review;
@@ -65,4 +65,9 @@ pub fn record_answer(id: &str, is_correct: bool) {
 /// The number of cards that are due for review now.
 pub fn due_count(progress: &TrainerProgress) -> usize {
     Review::next(progress, now_s()).filter(|review| review.wait_s == 0).map_or(0, |review| review.cards.len())
+}
+
+/// Records that the user has the progress in a file, so that closing the tab can't lose it.
+pub fn mark_exported() {
+    leave_guard::release(STORAGE_KEY);
 }

@@ -1,0 +1,52 @@
+//! Keeps work that belongs to one tab in session storage.
+//!
+//! A value that storage rejects stays in memory, and the tab asks before it closes or reloads.
+
+use super::{Area, leave_guard};
+use crate::ui::browser::history::store_with_eviction;
+use leptos::prelude::*;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+thread_local! {
+    static IN_MEMORY: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+pub fn read(key: &str) -> Option<String> {
+    IN_MEMORY.with_borrow(|values| values.get(key).cloned()).or_else(|| Area::Session.get(key))
+}
+
+/// Stores `value`, or removes the key if it is `None`.
+pub fn write(key: &str, value: Option<&str>) {
+    match value {
+        Some(value) if !store_with_eviction(key, value) => return keep_in_memory(key, value),
+        Some(_) => {}
+        None => Area::Session.remove(key),
+    }
+    IN_MEMORY.with_borrow_mut(|values| values.remove(key));
+    leave_guard::release(key);
+}
+
+/// Keeps a value that must not be stored, such as a class's answers.
+pub fn keep_in_memory(key: &str, value: &str) {
+    IN_MEMORY.with_borrow_mut(|values| values.insert(key.into(), value.into()));
+    leave_guard::protect(key);
+}
+
+/// The text of a form field, which is kept under `key` whenever it differs from `default`.
+pub fn field(key: String, default: &str) -> RwSignal<String> {
+    let default = default.to_owned();
+    let text = RwSignal::new(read(&key).unwrap_or_else(|| default.clone()));
+    Effect::new(move |_| text.with(|text| write(&key, (*text != default).then_some(text))));
+    text
+}
+
+/// Like `field`, for a checkbox.
+pub fn checkbox(key: String, default: bool) -> RwSignal<bool> {
+    let is_checked = RwSignal::new(read(&key).and_then(|text| text.parse().ok()).unwrap_or(default));
+    Effect::new(move |_| {
+        let choice = Some(is_checked.get()).filter(|&choice| choice != default);
+        write(&key, choice.map(|choice| choice.to_string()).as_deref());
+    });
+    is_checked
+}
