@@ -2,8 +2,8 @@
 
 pub mod advanced_settings;
 mod dialog;
-pub mod draft;
-mod election_cases;
+mod draft;
+pub mod election_cases;
 mod election_dialog;
 mod exam_dialog;
 mod fields;
