@@ -32,6 +32,8 @@
     console.error(error);
   }
 
+  // The custom element learns from this that the server sends the page as HTML.
+  if (/[?&]host=element\b/.test(location.hash)) parent.postMessage({ conclave: 1, event: "booting" }, "*");
   addEventListener("conclave-load-failed", () => fail(new Error("the text catalogs could not be loaded")));
   start().catch(fail);
 })();

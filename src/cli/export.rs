@@ -10,12 +10,12 @@ use conclave_engine::sim::Micros;
 use conclave_formats::RunSource;
 use conclave_formats::document::parse_duration;
 use conclave_formats::replay::ReplayError;
-use conclave_output::{SpanKind, SpanRequest, press_button, unpressed_button_note};
+use conclave_output::{SpanRequest, press_button, unpressed_button_note};
 use conclave_raster::DEFAULT_GIF_WIDTH;
 use conclave_render::Theme;
 use conclave_render::export::{
-    BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_animation, export_mermaid, export_sequence, export_snapshot,
-    export_spacetime, export_steps, export_transcript,
+    BUNDLED_STYLESHEETS, ExportContext, ImageSize, SpanKind, export_animation, export_mermaid, export_sequence,
+    export_snapshot, export_spacetime, export_steps, export_transcript,
 };
 use conclave_text::{format_instant, title_and_summary};
 use std::error::Error;
@@ -43,11 +43,11 @@ pub struct ExportArgs {
     /// moment, such as a rejected write or a failover]
     #[arg(long, value_parser = parse_duration)]
     at: Option<Micros>,
-    /// Start of the time range. [default: the start of the story if no other time is given, or one second before its
-    /// end, or later if that is too much to export]
+    /// Start of the time range. [default: the start of the story, or of the latest election or write. With --at or
+    /// --to, one second before the end, or later if that is too much to export]
     #[arg(long, value_parser = parse_duration)]
     from: Option<Micros>,
-    /// End of the time range. [default: the --at time]
+    /// End of the time range. [default: the --at time, or the end of that story, election or write]
     #[arg(long, value_parser = parse_duration)]
     to: Option<Micros>,
     /// The option of a figure's choices to show. [default: the figure's default option]
@@ -132,7 +132,10 @@ fn render(args: &ExportArgs) -> Result<Vec<u8>, Box<dyn Error>> {
     let link = RunSource::resolve_url(args.link.as_deref().unwrap_or_else(|| link_or_warn(&source)), base);
     let theme = args.theme.or(source.view.theme).unwrap_or_default();
     let image_size = if args.phone { ImageSize::Phone } else { ImageSize::Desktop };
-    let context = ExportContext { image_size, ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme) };
+    let context = ExportContext {
+        image_size,
+        ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme).with_values_of(recording)
+    };
     match format {
         Format::Svg => Ok(export_snapshot(still_player(args, &source)?.sim(), &context).into()),
         Format::Png => Ok(render_png(still_player(args, &source)?.sim(), &context, args.width)?),

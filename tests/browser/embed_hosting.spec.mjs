@@ -93,6 +93,28 @@ test("the element works from a CDN that serves HTML as plain text", async ({ pag
   }
 });
 
+test("an element from another origin has its own width, and requests nothing that needs CORS", async ({
+  page,
+  appUrl,
+  serveSite,
+}) => {
+  const site = createSite({
+    "index.html": `${HEAD}<script src="${appUrl}embed.js" defer></script>
+      <leader-election scenario="raft-split-vote" height="480" style="width:320px"></leader-election>`,
+  });
+  const fetched = [];
+  page.on(
+    "request",
+    (request) =>
+      request.resourceType() === "fetch" && request.frame() === page.mainFrame() && fetched.push(request.url()),
+  );
+  await page.goto(await serveSite(site));
+  const { root, player } = new ElementHost(page).element();
+  await expect(player.status).toContainText("split the vote");
+  expect(await root.boundingBox()).toMatchObject({ width: 320, height: 480 });
+  expect(fetched).toEqual([]);
+});
+
 test("the mdBook example's preprocessor and script run its chapter in the reader's theme", async ({
   page,
   serveSite,

@@ -121,7 +121,7 @@ test("the embed code and its preview follow the options", async ({ page, context
   expect(await share.previewFrame.evaluate((frame) => [frame.clientWidth, frame.clientHeight])).toEqual([500, 300]);
   for (const [format, pattern] of Object.entries({
     "Custom element":
-      /<script src=".*embed\.js" defer><\/script>\n<leader-election scenario="raft-stale-leader" .*theme="dark" lock height="300">/,
+      /<script src=".*embed\.js" defer><\/script>\n<leader-election scenario="raft-stale-leader" .*theme="dark" lock height="300" style="width:500px">/,
     Markdown: new RegExp(String.raw`^\[!\[${title}\]\(conclave-raft-seed-1\.svg\)\]\(http`),
     mdBook: /additional-js/,
     Docusaurus: /style=\{\{border: 0/,
@@ -142,12 +142,60 @@ test("links and embed codes use the given URL, caption and stop time", async ({ 
   await share.tab("Embed").click();
   await enter(share.stopAt, "soon");
   await expect(share.root).toContainText("Enter a stop time, such as 1400 or 2.5s.");
+  await enter(share.stopAt, "1.5s");
+  await expect(share.root).toContainText("The stop time must be after the start (2,000 ms)");
+  await expect(share.output).not.toHaveValue(/stop=/);
   await enter(share.stopAt, "2.5s");
   await enter(share.caption, "Two at once");
   await expect(share.output).toHaveValue(
     /^<iframe src="https:\/\/docs\.example\/conclave\/#\/embed\/raft\?.*caption=Two%20at%20once&amp;stop=2500" title="Two at once"/,
   );
   await expect(share.previewEmbed.title).toHaveText("Two at once");
+});
+
+test("choices survive other tabs, closing and a reload, and times stay with their run", async ({ page }) => {
+  const share = new ShareDialog(page);
+  await share.open();
+  await share.startAtEvent.check();
+  await share.tab("Image").click();
+  await share.chooseExport("Sequence diagram");
+  await share.select("Moment").selectOption({ index: 3 });
+  await share.setRange(1300, 1400);
+  await share.tab("Embed").click();
+  await share.theme.selectOption("dark");
+  await share.stopAt.fill("2.5s");
+  await share.close();
+  await share.open("Embed");
+  await share.caption.fill("Still typing");
+  await page.reload();
+  await appStarted(page);
+  await new PlayPage(page).shareButton.click();
+  await expect(share.startAtEvent).toBeChecked();
+  await share.tab("Image").click();
+  await expect(share.startTime).toHaveValue("1300");
+  await expect(share.select("Moment")).toHaveValue("typed");
+  await share.tab("Embed").click();
+  await expect(share.output).toHaveValue(/caption=Still%20typing&amp;stop=2500&amp;theme=dark/);
+
+  await page.evaluate(() => (location.hash = "#/play/raft?n=3"));
+  await expect(new PlayPage(page).stage.nodes).toHaveCount(3);
+  await share.open("Embed");
+  await expect(share.theme).toHaveValue("dark");
+  await expect(share.stopAt).toHaveValue("");
+});
+
+test("an embed draws the client and its values, and the logs if they were open", async ({ page }) => {
+  const input = `{algorithm: raft, nodes: 3, names: {app: shop}, script: [{at: 1s, request: x=1}], figure: {show: [values]}}`;
+  const link = expectSuccess(run("conclave-cli", ["link", "-"], { input, env: envWithCli() })).trim();
+  await openApp(page, `${link.slice(link.indexOf("#"))}&t=2s`);
+  const share = new ShareDialog(page);
+  await share.open("Embed");
+  await expect(share.previewEmbed.scene).toContainText(/shop.*x=1.*confirmed/s);
+  await expect(share.previewEmbed.scene.locator(".st-board.wanted")).toHaveCount(0);
+  await share.close();
+  await new PlayPage(page).tab("Log").click();
+  await share.open("Embed");
+  await expect(share.previewEmbed.scene.locator(".st-board.wanted")).toHaveCount(1);
 });
 
 test("images are saved as SVG and PNG, and a sequence diagram is copied as Mermaid", async ({ page }) => {
@@ -180,20 +228,21 @@ test("every export is identical to the CLI's export of the same link", async ({ 
     await share.open();
     const link = await share.output.inputValue();
     await share.tab("Image").click();
-    const [from, to] = [await share.startTime.inputValue(), await share.endTime.inputValue()];
-    const range = ["--from", `${from}ms`, "--to", `${to}ms`];
+    const names = new Set();
     for (const [type, options] of Object.entries({
       "Still image": ["--svg"],
-      Animation: ["--animated-svg", ...range],
-      "Sequence diagram": ["--sequence", ...range],
-      "Space-time diagram": ["--space-time", ...range],
-      Transcript: ["--transcript", ...range],
+      Animation: ["--animated-svg"],
+      "Sequence diagram": ["--sequence"],
+      "Space-time diagram": ["--space-time"],
+      Transcript: ["--transcript"],
     })) {
       await share.chooseExport(type);
-      const { text } = await download(share.button(type === "Transcript" ? "Save transcript" : "Save SVG"));
+      const { name, text } = await download(share.button(type === "Transcript" ? "Save transcript" : "Save SVG"));
       const result = run("conclave-cli", ["export", link, ...options], { env: envWithCli(), maxBuffer: 64e6 });
       expect(text, type).toBe(expectSuccess(result));
+      names.add(name);
     }
+    expect(names.size, "each type has its own file name").toBe(5);
     await share.close();
   };
   await test.step("a built-in scenario", compare);

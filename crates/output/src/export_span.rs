@@ -5,19 +5,11 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::RunSource;
 use conclave_formats::replay::ReplayError;
-use conclave_render::export::{ExportContext, ExportError, TimeSpan};
-use conclave_render::story::{Story, after_steps, key_moment, key_span};
+use conclave_render::export::{
+    Episode, ExportContext, ExportError, SpanKind, Subject, TimeSpan, export_first_fitting, latest_spans,
+};
+use conclave_render::story::{MAX_PLANNED_TIME, Story, after_steps, key_moment, key_span};
 use std::error::Error;
-
-/// How a format shows time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SpanKind {
-    Animation,
-    /// A diagram with a time axis.
-    ToScale,
-    /// Events in order, without gaps for idle time.
-    List,
-}
 
 /// The times that the user gave for an export.
 #[derive(Clone, Copy, Debug)]
@@ -40,7 +32,9 @@ impl SpanRequest {
         context: &ExportContext,
     ) -> Result<String, Box<dyn Error>> {
         let recording = &source.recordings[0];
-        if let Some(text) = self.story_span(source)?.and_then(|span| renderer(recording, span, context).ok()) {
+        if let (_, Ok(text)) =
+            export_first_fitting(&self.default_spans(source)?, &|span| renderer(recording, span, context))
+        {
             return Ok(text);
         }
         let now = match (self.to, self.at) {
@@ -70,15 +64,32 @@ impl SpanRequest {
         }
     }
 
-    /// The span of the whole story, if no time is given and the format can show that much.
+    /// The spans to try if no option gives a time, best first.
+    fn default_spans(self, source: &RunSource) -> Result<Vec<TimeSpan>, ReplayError> {
+        if self.from.or(self.to).or(self.at).is_some() {
+            return Ok(Vec::new());
+        }
+        let recording = &source.recordings[0];
+        let mut spans = Vec::from_iter(self.story_span(source)?);
+        if source.view.stop.is_some() || recording.scenario.is_narrated() && !spans.is_empty() {
+            return Ok(spans);
+        }
+        let mut player = still_player(source, recording, None)?;
+        if let Some(later) = after_later_write(source, player.now()) {
+            player = later;
+            let end = latest_spans(player.sim(), self.kind)[0].to;
+            spans.iter_mut().for_each(|span| span.to = span.to.max(end));
+        }
+        spans.extend(latest_spans(player.sim(), self.kind));
+        Ok(spans)
+    }
+
+    /// The span of the whole story, if the input gives no time and the format can show that much.
     fn story_span(self, source: &RunSource) -> Result<Option<TimeSpan>, ReplayError> {
         let recording = &source.recordings[0];
         let is_narrated = recording.scenario.is_narrated();
         let end = source.figure_end().filter(|_| is_narrated && source.view.start.is_none());
         let has_time = source.has_position() || source.view.stop.is_some();
-        if self.from.or(self.to).or(self.at).is_some() {
-            return Ok(None);
-        }
         if let Some(player) = source.steps_player().filter(|_| self.kind == SpanKind::Animation && !is_narrated) {
             return Ok(Some(Story::plan(recording, None, Some(after_steps(player.now())))?.span()));
         }
@@ -92,6 +103,18 @@ impl SpanRequest {
             _ => Some(key_span(recording)?),
         })
     }
+}
+
+/// A player at the end of the story, if the input names no moment and a client writes after the key moment.
+fn after_later_write(source: &RunSource, key_moment: Micros) -> Option<Player> {
+    let recording = &source.recordings[0];
+    if source.has_position() || !recording.has_writes() {
+        return None;
+    }
+    let end = Story::plan_within(recording, None, None, MAX_PLANNED_TIME).ok()?.span().to;
+    let player = source.player_at(recording, Some(end)).ok()?;
+    let is_later_write = |episode: &Episode| matches!(episode.subject, Subject::Write(_)) && episode.at > key_moment;
+    Episode::all(player.sim()).iter().any(is_later_write).then_some(player)
 }
 
 /// Time spans with the same end and a later start, longest first, to try if the default is too long to export.

@@ -11,4 +11,4 @@ pub mod report;
 
 pub use authoring_warnings::{authoring_warnings, with_authoring_warnings};
 pub use button_press::{PressError, press_button, unpressed_button_note};
-pub use export_span::{SpanKind, SpanRequest, still_player};
+pub use export_span::{SpanRequest, still_player};

@@ -359,7 +359,7 @@ export class LeaderElection extends HTMLElement {
     const player = this.#player;
     if (!player || !source || source !== player.frame.contentWindow) return;
     const { conclave, event, ...detail } = Object(data);
-    if (conclave !== 1) return;
+    if (conclave !== 1 || event === "booting") return;
     player.hasAnswered = true;
     // A player for traces says `ready` while it waits.
     if ((event === "waiting" || event === "ready") && player.payload) {

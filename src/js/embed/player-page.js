@@ -3,6 +3,8 @@ import { SCRIPT_DIRECTORY, lacksApp, namedSite, siteUrl } from "./site.js";
 
 /** The next player stops waiting for the previous one after this time. */
 const MAX_WAIT_MS = 15_000;
+/** The first message from the player's page can arrive this long after its frame's `load` event. */
+const BOOT_MESSAGE_DELAY_MS = 500;
 
 /**
  * The results of `probe`, by directory.
@@ -28,7 +30,7 @@ export function waitForTurn(started) {
 /**
  * @param {HTMLElement} element
  * @param {HTMLIFrameElement} frame
- * @param {() => void} retry Is called if the server redirects the frame out of the site's directory.
+ * @param {() => void} retry Is called if the server redirects the frame out of the site's directory, or sends plain text.
  * @param {(message: string) => void} fail Is called if the frame shows something other than the web app.
  * @returns {Promise<string>} The URL of the player's page.
  */
@@ -43,6 +45,11 @@ export async function playerPage(element, frame, retry, fail) {
   if (base.href !== SCRIPT_DIRECTORY.href && !/^https?:$/.test(base.protocol)) {
     throw new Error("{{page-embed-invalid-site}}".replace("{site}", () => String(site)));
   }
+  if (base.origin !== location.origin && base.href === SCRIPT_DIRECTORY.href && !pages.has(base.href)) {
+    // On an ordinary server, the probe would log a CORS error, so try the frame first.
+    unlessBooted(frame, async () => (await probeOnce(base)).startsWith("blob:") && retry());
+    return `${base}index.html`;
+  }
   if (site || base.origin !== location.origin || pages.has(base.href)) return probeOnce(base);
   // A strict Content Security Policy forbids fetch, so use it only after a redirect has happened.
   frame.addEventListener("load", () => {
@@ -52,6 +59,21 @@ export async function playerPage(element, frame, retry, fail) {
     retry();
   });
   return `${base}index.html`;
+}
+
+/**
+ * @param {HTMLIFrameElement} frame
+ * @param {() => void} recover Is called if the frame loads a page whose script doesn't run.
+ */
+function unlessBooted(frame, recover) {
+  const waiting = new AbortController();
+  const { signal } = waiting;
+  addEventListener("message", ({ source }) => source === frame.contentWindow && waiting.abort(), { signal });
+  const check = () => {
+    if (!signal.aborted && frame.isConnected) recover();
+    waiting.abort();
+  };
+  frame.addEventListener("load", () => frame.src && setTimeout(check, BOOT_MESSAGE_DELAY_MS), { signal });
 }
 
 /** @param {URL} base */

@@ -70,6 +70,12 @@ impl Recording {
         self.actions.iter().filter(|action| self.is_button_press(&action.fault)).map(|action| action.at).collect()
     }
 
+    /// Whether the script or the user sends a write.
+    pub fn has_writes(&self) -> bool {
+        self.scenario.script.iter().any(|entry| entry.action.is_write())
+            || self.actions.iter().any(|action| action.fault.is_write())
+    }
+
     /// The figure's button, unless the run already contains a press.
     pub fn unpressed_button(&self) -> Option<&FigureButton> {
         self.scenario.button().filter(|_| self.button_presses().is_empty())

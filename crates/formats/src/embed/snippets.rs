@@ -4,6 +4,9 @@ use crate::url::percent_encode;
 use conclave_text::{printable, printable_char};
 use std::fmt::Write;
 
+/// The options that also apply to the Play page.
+const PLAY_OPTIONS: [&str; 2] = ["t", "tab"];
+
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum SnippetFormat {
     #[default]
@@ -51,9 +54,11 @@ pub struct EmbedConfig {
 impl EmbedConfig {
     /// The URL of the run on the Play page.
     pub fn play_url(&self) -> String {
-        let start = self.options.iter().find(|(key, _)| *key == "t");
-        let start = start.map_or_else(String::new, |(_, at)| format!("&t={}", percent_encode(at)));
-        format!("{}#/play/{}?{}{start}", self.base_url, self.algorithm_id, self.run_query)
+        let mut url = format!("{}#/play/{}?{}", self.base_url, self.algorithm_id, self.run_query);
+        for (key, value) in self.options.iter().filter(|(key, _)| PLAY_OPTIONS.contains(key)) {
+            let _ = write!(url, "&{key}={}", percent_encode(value));
+        }
+        url
     }
 
     /// The URL of the run in the embedded player.
@@ -105,15 +110,16 @@ impl EmbedConfig {
     fn element(&self) -> String {
         let scene = self.run_query.strip_prefix("scene=").map(|scene| scene.split_once('&').unwrap_or((scene, "")));
         let mut attributes = match scene {
-            Some((scene, "")) => {
+            // The element has no attribute for `tab`.
+            Some((scene, "")) if self.options.iter().all(|(key, _)| *key != "tab") => {
                 format!(" scenario=\"{}\" algorithm=\"{}\"", escape_html(scene), escape_html(&self.algorithm_id))
             }
             _ => format!(" link=\"{}\"", escape_html(&self.play_url())),
         };
         for (key, value) in &self.options {
             let _ = match (*key, value.as_str()) {
-                // The link already includes the start position.
-                ("t", _) if attributes.starts_with(" link") => Ok(()),
+                // The link already includes these.
+                _ if PLAY_OPTIONS.contains(key) && attributes.starts_with(" link") => Ok(()),
                 ("t", at) => write!(attributes, " start=\"{}\"", escape_html(at)),
                 ("autoplay" | "loop" | "lock", _) => write!(attributes, " {key}"),
                 (key, value) => write!(attributes, " {key}=\"{}\"", escape_html(value)),
@@ -122,7 +128,8 @@ impl EmbedConfig {
         // The default height means that the element sizes itself.
         let height = if self.height == 400 { "auto".to_owned() } else { self.height.to_string() };
         format!(
-            "<leader-election{attributes} height=\"{height}\">\n  <a href=\"{}\">{}</a>\n</leader-election>",
+            "<leader-election{attributes} height=\"{height}\" style=\"width:{}px\">\n  <a href=\"{}\">{}</a>\n</leader-election>",
+            self.width,
             escape_html(&self.play_url()),
             escape_html(&self.title)
         )
@@ -196,7 +203,7 @@ mod tests {
         let text = config().snippet(SnippetFormat::Element);
         assert!(text.starts_with("<script src=\"https://conclave.example/embed.js\" defer></script>\n"));
         assert!(text.contains(
-            " scenario=\"raft-split-vote\" algorithm=\"raft\" start=\"1058\" theme=\"dark\" lock height=\"auto\""
+            " scenario=\"raft-split-vote\" algorithm=\"raft\" start=\"1058\" theme=\"dark\" lock height=\"auto\" style=\"width:640px\">"
         ));
         let shared = EmbedConfig { run_query: "s=1.abc.de".into(), ..config() };
         assert!(

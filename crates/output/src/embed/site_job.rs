@@ -4,7 +4,7 @@ use super::block_options::option_problem;
 use super::scenario_html::{Block, Checked, recording_warning};
 use super::still::Still;
 use crate::button_press::{press_button, unpressed_button_note};
-use crate::export_span::{SpanKind, SpanRequest, still_player};
+use crate::export_span::{SpanRequest, still_player};
 use crate::report::{describe_captions, describe_controls, describe_run, long_run_note, story_end};
 use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::{MILLISECOND, Micros};
@@ -12,7 +12,9 @@ use conclave_formats::RunSource;
 use conclave_formats::document::{DocumentError, parse_duration, remove_dismissed};
 use conclave_formats::syntax::decode_text;
 use conclave_render::Theme;
-use conclave_render::export::{BUNDLED_STYLESHEETS, ExportContext, ImageSize, export_animation, export_snapshot};
+use conclave_render::export::{
+    BUNDLED_STYLESHEETS, ExportContext, ImageSize, SpanKind, export_animation, export_snapshot,
+};
 use conclave_text::messages::describe_scenario_error;
 use serde::{Deserialize, Serialize};
 use std::fmt::Display;

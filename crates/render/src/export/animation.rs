@@ -13,7 +13,7 @@ use crate::picture::{Legend, PartKey, Picture, Sprite, StageState, render_marks,
 use crate::span::{ExportError, TimeSpan};
 use crate::story::{MAX_PLANNED_TIME, Pace, Story};
 use conclave_engine::playback::Recording;
-use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, Simulation, TimerProgress};
+use conclave_engine::sim::{MILLISECOND, Micros, ProcessId, SECOND, Simulation, TimerProgress};
 use conclave_text::messages::captions::{playback_speed, time_range};
 use conclave_text::t;
 use std::collections::BTreeMap;
@@ -24,6 +24,8 @@ use std::rc::Rc;
 const MAX_MESSAGES: usize = 600;
 /// How long the final frame is held before the animation loops.
 const HOLD_MS: u64 = 2_000;
+/// At a constant speed, the messages of a longer span would be too fast to follow.
+const MAX_CONSTANT_SPAN: Micros = SECOND;
 /// How many times the displayed time is updated per loop.
 const CLOCK_TICKS: u64 = 50;
 
@@ -32,8 +34,8 @@ fn play_duration_ms(span: TimeSpan) -> u64 {
     ((span.to - span.from) / MILLISECOND * 20).clamp(4_000, 10_000 - HOLD_MS)
 }
 
-/// Renders `span` as a looping SVG animation. A run with captions, a figure or steps is paced as a `Story`, and any
-/// other run plays at a constant speed.
+/// Renders `span` as a looping SVG animation. A long span, and a run with captions, a figure or steps, is paced as a
+/// `Story`. Anything else plays at a constant speed.
 ///
 /// # Errors
 /// Fails if `replay_span` fails or the span has too many messages.
@@ -69,10 +71,10 @@ fn choose_clock(recording: &Recording, span: TimeSpan) -> Result<AnimationClock,
     if from >= to {
         return Err(ExportError::EmptySpan);
     }
-    let is_narrated = recording.scenario.is_narrated();
+    let is_paced = recording.scenario.is_narrated() || to - from > MAX_CONSTANT_SPAN;
     let plan = || Story::plan_animation(recording, Some(from), Some(to), MAX_PLANNED_TIME);
-    let story = (is_narrated || recording.step_sequences().next().is_some()).then(plan).transpose()?;
-    let story = story.filter(|story| story.cut().is_none() && (is_narrated || !story.slides().is_empty())).map(Rc::new);
+    let story = (is_paced || recording.step_sequences().next().is_some()).then(plan).transpose()?;
+    let story = story.filter(|story| story.cut().is_none() && (is_paced || !story.slides().is_empty())).map(Rc::new);
     // A story that ends in steps stops at the last one.
     let last_frame = story.as_ref().filter(|story| !story.slides().is_empty()).and_then(|story| story.frames().last());
     let to = last_frame.map_or(to, |last| last.at + 1);
@@ -300,7 +302,9 @@ impl AnimationWriter {
         for at in clock_ticks(from, to) {
             layer.record(at, render_text("bold", x, bottom - 12.0, &format_ms(at)));
         }
+        body.push_str("<g class=\"elapsed\">\n");
         self.layer(body, &layer);
+        body.push_str("</g>\n");
         let fill_attr =
             self.add_keyframes(&format!("0%{{transform:scaleX(0)}}{}{{transform:scaleX(1)}}", self.clock.percent(to)));
         let (y, w) = (fmt_num(bottom - 3.0), fmt_num(image_size.width()));

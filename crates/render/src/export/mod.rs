@@ -4,6 +4,7 @@
 
 mod animation;
 mod arrows;
+mod episodes;
 mod figure;
 mod foreign_text;
 mod frame;
@@ -28,6 +29,7 @@ pub use crate::stylesheet::{BUNDLED_STYLESHEETS, Stylesheets, theme_colors};
 pub use crate::svg_tree::{SvgElement, SvgNode, parse_svg, unescape_xml};
 pub use animation::export_animation;
 pub use arrows::message_color;
+pub use episodes::{Episode, SpanKind, Subject, export_first_fitting, latest_spans, recent_spans, with_later_starts};
 pub use figure::export_figure_still;
 pub(crate) use foreign_text::fit_labels;
 pub use foreign_text::{is_right_to_left, label_width};

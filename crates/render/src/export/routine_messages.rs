@@ -56,7 +56,7 @@ impl RoutineMessages {
 }
 
 /// The message whose delivery caused the message `sent`.
-fn request_of(sent: EventId, sim: &dyn Simulation) -> Option<EventId> {
+pub(super) fn request_of(sent: EventId, sim: &dyn Simulation) -> Option<EventId> {
     let delivery = sim.history().event(sim.history().event(sent)?.cause?)?;
     delivery.cause.filter(|_| matches!(delivery.kind, EventKind::Delivered { .. }))
 }

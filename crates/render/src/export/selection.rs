@@ -1,6 +1,6 @@
 //! Selects the messages that a diagram draws. The step diagram and the timed sequence diagram only lay them out.
 
-use super::routine_messages::RoutineMessages;
+use super::routine_messages::{RoutineMessages, request_of};
 use conclave_engine::sim::network::message::Purpose;
 use conclave_engine::sim::{
     Event, EventKind, Fault, LedgerEntry, LossReason, MessageId, MessageRef, MessageSelector, Simulation,
@@ -16,16 +16,26 @@ pub(super) struct SelectedMessage<'a> {
     /// Its arrival or its loss. `None` if it is still in flight, or was lost as it was sent.
     pub ended: Option<&'a Event>,
     pub loss: Option<LossReason>,
+    is_acknowledgment: bool,
 }
 
 impl SelectedMessage<'_> {
     /// Such as `RequestVote (term 8)`, followed by the reason if it was lost.
     pub fn label(&self, words: &Words, sim: &dyn Simulation) -> String {
-        let message = MessageLabel::new(words, sim, &self.message);
+        let mut message = MessageLabel::new(words, sim, &self.message);
+        if let Some((field, position)) = self.acknowledged_position(sim) {
+            message.contents += &format!(", {} {position}", words.name("field", field));
+        }
         match self.loss {
             Some(reason) => t!("picture-message-lost", message, reason = words.name("loss", loss_id(reason))),
             None => message.to_string(),
         }
+    }
+
+    /// The log position that the message acknowledges. The position in a rejection is only a hint.
+    fn acknowledged_position(&self, sim: &dyn Simulation) -> Option<(&'static str, u64)> {
+        let kind = message_kind(sim, self.message.kind).filter(|_| self.is_acknowledgment)?;
+        kind.log_position(&self.message.values).filter(|_| kind.field(&self.message.values, "success") != Some(0))
     }
 }
 
@@ -39,9 +49,10 @@ pub(super) struct Selection<'a> {
 }
 
 impl<'a> Selection<'a> {
-    /// The writes in `verdicts` are always selected.
+    /// Acknowledgments and the writes in `verdicts` are always selected.
     pub fn new(words: &Words, sim: &dyn Simulation, events: &[&'a Event], verdicts: &[LedgerEntry]) -> Selection<'a> {
-        let chosen = chosen_messages(sim, events);
+        let mut chosen = chosen_messages(sim, events);
+        chosen.extend(events.iter().filter_map(|event| acknowledged_heartbeat(sim, event)));
         let mut routine = RoutineMessages::new(sim, verdicts);
         let mut positions: BTreeMap<MessageId, usize> = BTreeMap::new();
         let mut selection = Selection::default();
@@ -49,7 +60,7 @@ impl<'a> Selection<'a> {
             if matches!(event.kind, EventKind::Action { .. }) {
                 routine.reset();
             }
-            let Some(found) = message_in(event) else { continue };
+            let Some(found) = message_in(sim, event) else { continue };
             let id = found.message.id();
             if let Some(&position) = positions.get(&id).filter(|_| found.ended.is_some()) {
                 let known = &mut selection.messages[position];
@@ -61,9 +72,10 @@ impl<'a> Selection<'a> {
                 continue;
             }
             let kind = message_kind(sim, found.message.kind);
-            if !chosen.contains(&id) && kind.is_some_and(|kind| kind.has_purpose(Purpose::Heartbeat)) {
+            let is_required = found.is_acknowledgment || chosen.contains(&id);
+            if !is_required && kind.is_some_and(|kind| kind.has_purpose(Purpose::Heartbeat)) {
                 selection.omitted_heartbeats += usize::from(found.sent.is_some());
-            } else if chosen.contains(&id) || routine.shows(event, &found.message, &found.label(words, sim), sim) {
+            } else if is_required || routine.shows(event, &found.message, &found.label(words, sim), sim) {
                 positions.insert(id, selection.messages.len());
                 selection.messages.push(found);
             }
@@ -73,16 +85,25 @@ impl<'a> Selection<'a> {
     }
 }
 
-fn message_in(event: &Event) -> Option<SelectedMessage<'_>> {
-    let ended = |message, loss| SelectedMessage { message, sent: None, ended: Some(event), loss };
-    match event.kind {
-        EventKind::Sent { message, loss, .. } => {
-            Some(SelectedMessage { message, sent: Some(event), ended: None, loss })
-        }
-        EventKind::Delivered { message } | EventKind::Queued { message } => Some(ended(message, None)),
-        EventKind::Lost { message, reason } => Some(ended(message, Some(reason))),
-        _ => None,
+fn message_in<'a>(sim: &dyn Simulation, event: &'a Event) -> Option<SelectedMessage<'a>> {
+    let (message, sent, loss) = match event.kind {
+        EventKind::Sent { message, loss, .. } => (message, Some(event), loss),
+        EventKind::Delivered { message } | EventKind::Queued { message } => (message, None, None),
+        EventKind::Lost { message, reason } => (message, None, Some(reason)),
+        _ => return None,
+    };
+    let sending = sent.or_else(|| sim.history().event(event.cause?));
+    let is_acknowledgment = sending.is_some_and(|sending| sim.facts().is_acknowledgment(sending));
+    Some(SelectedMessage { message, sent, ended: sent.is_none().then_some(event), loss, is_acknowledgment })
+}
+
+/// The heartbeat that `event` answers with an acknowledgment. Without it, the reply would come from nowhere.
+fn acknowledged_heartbeat(sim: &dyn Simulation, event: &Event) -> Option<MessageId> {
+    if !sim.facts().is_acknowledgment(event) {
+        return None;
     }
+    let EventKind::Sent { message, .. } = sim.history().event(request_of(event.id, sim)?)?.kind else { return None };
+    message_kind(sim, message.kind)?.has_purpose(Purpose::Heartbeat).then(|| message.id())
 }
 
 /// The messages that the user delivered or dropped, and those that ended a wait. They count even if they are routine.

@@ -47,7 +47,7 @@ impl StageArea {
         StageArea {
             options: StageOptions {
                 layers,
-                boxes: Boxes::ALL,
+                boxes: if context.values { Boxes::ALL.and(Boxes::figure_values()) } else { Boxes::ALL },
                 prospects: context.prospects,
                 ..StageOptions::sized(width, height)
             },
@@ -124,11 +124,12 @@ impl StageArea {
     }
 
     /// CSS for a desktop image on a small screen. It hides the small print and enlarges the stage to fill the space.
+    /// The clock moves out of the legend's way, into the empty footer.
     pub fn small_screen_css(&self) -> &'static str {
         match self.side_column {
             Some(_) => {
                 "@media (max-width:600px){.side,.why,.small,.quiet{display:none}.title,.bold{font-size:32px}\
-.cluster{transform:translate(96px,-30px) scale(1.07)}}\n"
+.cluster{transform:translate(96px,-30px) scale(1.07)}.elapsed{transform:translate(60px,39px)}}\n"
             }
             None => "",
         }

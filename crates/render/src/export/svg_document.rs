@@ -8,7 +8,7 @@ use crate::model::{escape_xml, fmt_num, render_text, wrap_text};
 use crate::picture::Prospects;
 use crate::story::Story;
 use crate::stylesheet::{Stylesheets, build_stylesheet};
-use conclave_engine::playback::{CaptionTrack, Recording, UserAction};
+use conclave_engine::playback::{CaptionTrack, Recording};
 use conclave_engine::sim::Simulation;
 use conclave_formats::Theme;
 use conclave_formats::url::safe_link;
@@ -34,6 +34,8 @@ pub struct ExportContext<'a> {
     pub theme: Theme,
     /// Whether to draw each node's log next to it.
     pub logs: bool,
+    /// Whether to draw the client and the values that it writes.
+    pub values: bool,
     pub prospects: Prospects,
     pub image_size: ImageSize,
     /// The stage of a scenario that has a `figure` section.
@@ -44,7 +46,6 @@ impl<'a> ExportContext<'a> {
     pub fn new(recording: &Recording, link: &str, sheets: Stylesheets<'a>, theme: Theme) -> ExportContext<'a> {
         let scenario = &recording.scenario;
         let protocol = scenario.algorithm.id();
-        let writes = |action: &UserAction| action.fault.is_write();
         ExportContext {
             words: Words::for_algorithm(protocol),
             protocol,
@@ -56,11 +57,17 @@ impl<'a> ExportContext<'a> {
             link: safe_link(link).unwrap_or_default().to_owned(),
             sheets,
             theme,
-            logs: scenario.involves_logs() || recording.actions.iter().any(writes),
+            logs: scenario.involves_logs() || recording.has_writes(),
+            values: false,
             prospects: Prospects::default(),
             image_size: ImageSize::default(),
             figure: scenario.figure.is_some().then(|| FigureStage::new(scenario)),
         }
+    }
+
+    /// This context with the client and its values, if `recording` has a write. The Play page draws those too.
+    pub fn with_values_of(self, recording: &Recording) -> Self {
+        ExportContext { values: recording.has_writes() && recording.scenario.app.is_none(), ..self }
     }
 
     /// The author's caption for the current state, if there is one.

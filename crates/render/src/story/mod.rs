@@ -43,7 +43,7 @@ use time_map::TimeMap;
 /// A story with neither captions nor a given end is cut after this much real time.
 pub const DEFAULT_PLAYING_TIME: Micros = 45 * SECOND;
 /// No more real time than this is planned. The rest of a longer story plays without skips or holds.
-pub(crate) const MAX_PLANNED_TIME: Micros = 600 * SECOND;
+pub const MAX_PLANNED_TIME: Micros = 600 * SECOND;
 /// Extra real time for the last frame, which marks the end of a loop.
 const FINAL_PAUSE: Micros = 2 * SECOND;
 

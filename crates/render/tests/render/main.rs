@@ -2,6 +2,7 @@
 
 mod board;
 mod database;
+mod diagrams;
 mod election_pacer;
 mod exported_stage;
 mod failover_scale;

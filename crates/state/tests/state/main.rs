@@ -2,7 +2,6 @@
 
 mod base_url;
 mod code_drafts;
-mod export_range;
 mod figure_playback;
 mod grading;
 mod grading_results;
@@ -17,6 +16,7 @@ mod scenario_texts;
 mod scene_motion;
 mod search;
 mod setting_groups;
+mod share_choices;
 mod teaching_tools;
 mod timeline;
 mod timeout_costs;

@@ -1,5 +1,6 @@
 //! The base URL for shared links, which the user can change if the app is published somewhere else.
 
+use super::choices::Choices;
 use crate::ui::browser::history::app_base_url;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -15,7 +16,10 @@ pub struct BaseUrl {
 impl BaseUrl {
     #[allow(clippy::new_without_default)]
     pub fn new() -> BaseUrl {
-        BaseUrl { url: RwSignal::new(app_base_url()), is_invalid: RwSignal::new(false) }
+        BaseUrl {
+            url: Choices::from_context().for_all_runs("base-url", app_base_url()),
+            is_invalid: RwSignal::new(false),
+        }
     }
 
     fn set_from_input(&self, input: &str) {
@@ -38,7 +42,7 @@ pub fn BaseUrlField(base_url: BaseUrl) -> impl IntoView {
     view! {
         <div class="share-published">
             <label class="field">{t!("share-base-url")}
-                <input class="pick" data-act="Published" inputmode="url" spellcheck="false" autocapitalize="off" aria-invalid=move || base_url.is_invalid.get().to_string() prop:value=base_url.url on:change=move |event| base_url.set_from_input(&event_target_value(&event))/>
+                <input class="pick" data-act="Published" data-kept inputmode="url" spellcheck="false" autocapitalize="off" aria-invalid=move || base_url.is_invalid.get().to_string() prop:value=base_url.url on:change=move |event| base_url.set_from_input(&event_target_value(&event))/>
             </label>
             <p class="hint" role="status">{hint}</p>
         </div>

@@ -2,6 +2,7 @@
 
 use super::authoring::load_figure_tab;
 use super::base_url::{BaseUrl, BaseUrlField};
+use super::choices::Choices;
 use super::embed_tab::EmbedTab;
 use super::image_tab::{ImageTab, has_steps};
 use super::link_tab::LinkTab;
@@ -21,6 +22,7 @@ const IMAGE_TAB: usize = 3;
 pub fn ShareDialog(session: Session, shows_answers: Signal<bool>) -> impl IntoView {
     let open = Overlays::from_context().share;
     let tab = RwSignal::new(if has_steps(session) { IMAGE_TAB } else { 0 });
+    Choices::provide(session);
     let base_url = BaseUrl::new();
     let typed_caption = RwSignal::new(String::new());
     Effect::new(move |_| {

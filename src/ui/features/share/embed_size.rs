@@ -1,5 +1,6 @@
 //! Controls for an embed's size: a preset or custom dimensions.
 
+use super::choices::Choices;
 use crate::ui::browser::scope::scoped;
 use conclave_text::messages::share_dialog;
 use conclave_text::t;
@@ -21,7 +22,12 @@ impl EmbedSize {
     #[allow(clippy::new_without_default)]
     pub fn new() -> EmbedSize {
         let (width, height) = PRESETS[0];
-        EmbedSize { preset: RwSignal::new(0), width: RwSignal::new(width), height: RwSignal::new(height) }
+        let choices = Choices::from_context();
+        EmbedSize {
+            preset: choices.for_all_runs("embed-size", 0),
+            width: choices.for_all_runs("embed-width", width),
+            height: choices.for_all_runs("embed-height", height),
+        }
     }
 
     pub fn pixels(&self) -> (u32, u32) {
@@ -40,7 +46,10 @@ impl EmbedSize {
 #[component]
 pub fn SizeFields(size: EmbedSize) -> impl IntoView {
     let names = share_dialog::embed_sizes().into_iter().enumerate();
-    let options = names.map(|(index, name)| view! { <option value=index.to_string()>{name}</option> }).collect_view();
+    let option = |(index, name): (usize, _)| {
+        view! { <option value=index.to_string() prop:selected=move || size.preset.get() == index>{name}</option> }
+    };
+    let options = names.map(option).collect_view();
     let field = move |name: &'static str, test_id: &'static str, value: RwSignal<u32>| {
         let on_change = move |event| {
             if let Ok(pixels) = event_target_value(&event).trim().parse::<u32>() {
@@ -53,6 +62,7 @@ pub fn SizeFields(size: EmbedSize) -> impl IntoView {
                 class="pick seed-field"
                 inputmode="numeric"
                 data-act=test_id
+                data-kept
                 aria-label=name
                 prop:value=move || value.get().to_string()
                 on:change=scoped(on_change)

@@ -1,20 +1,24 @@
 //! The Embed tab: options, a live preview and the snippet to paste.
 
 use super::base_url::{BaseUrl, LocalUrlWarning};
+use super::choices::{Choices, Select};
 use super::embed_size::{EmbedSize, SizeFields};
+use super::image_options::theme_options;
 use super::run_links::default_embed;
-use super::start_position::{EventField, StartMode, StartPosition};
+use super::start_position::{EventField, StartPosition, start_options};
 use crate::ui::browser::history::app_base_url;
+use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::copy_button::CopyField;
 use conclave_formats::embed::{EmbedConfig, SnippetFormat};
 use conclave_formats::link::SharedRun;
-use conclave_formats::url::playback_parameters;
+use conclave_formats::url::{SharedTab, playback_parameters};
 use conclave_text::messages::share_dialog;
-use conclave_text::t;
+use conclave_text::{format_instant, t};
 use leptos::prelude::*;
 
-/// The run without its `figure` section, because this tab's options are those of the full player.
+/// The run without its `figure` section, because this tab's options are those of the full player. It shows the
+/// logs if the user has opened them.
 fn full_player_embed(session: Session) -> EmbedConfig {
     let (mut embed, mut link) = (default_embed(session), session.link());
     if let SharedRun::Single(recording) = &mut link.shared
@@ -22,24 +26,40 @@ fn full_player_embed(session: Session) -> EmbedConfig {
     {
         embed.run_query = format!("s={}", link.encode());
     }
+    if untrack(|| Overlays::from_context().panels.shared_tabs()).contains(&SharedTab::Log) {
+        embed.options.push(("tab", "log".into()));
+    }
     embed
 }
 
 #[component]
 pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let default_frame = StoredValue::new(full_player_embed(session));
-    let start = StartPosition::new(session);
-    let format = RwSignal::new(SnippetFormat::Iframe);
+    let choices = Choices::from_context();
+    let start = StartPosition::new(session, "embed-start", "embed-event");
+    let format_id = choices.for_all_runs("embed-format", String::new());
+    let format =
+        Memo::new(move |_| SnippetFormat::ALL.into_iter().find(|it| *format_id.read() == it.id()).unwrap_or_default());
     let size = EmbedSize::new();
-    let stop = RwSignal::new(String::new());
-    let caption = RwSignal::new(String::new());
-    let stop_time = move || stop.with(|typed| playback_parameters::parse_time(typed.trim()));
+    let stop = choices.for_this_run("embed-stop", String::new());
+    let caption = choices.for_this_run("embed-caption", String::new());
+    let typed_stop = move || stop.with(|typed| playback_parameters::parse_time(typed.trim()));
+    let stop_time = move || typed_stop().filter(|&stop| stop > start.time());
     let is_stop_invalid = move || stop_time().is_none() && stop.with(|typed| !typed.trim().is_empty());
-    let controls = RwSignal::new(String::from("full"));
-    let theme = RwSignal::new(String::from("auto"));
-    let (locked, autoplay, looping, show_store, show_headline) =
-        (RwSignal::new(false), RwSignal::new(false), RwSignal::new(false), RwSignal::new(true), RwSignal::new(true));
-    let show_pseudocode = RwSignal::new(false);
+    let controls = choices.for_all_runs("embed-controls", String::from("full"));
+    let theme = choices.for_all_runs("embed-theme", String::from("auto"));
+    let locked = choices.for_all_runs("embed-lock", false);
+    let autoplay = choices.for_all_runs("embed-autoplay", false);
+    let looping = choices.for_this_run("embed-loop", false);
+    let show_store = choices.for_all_runs("embed-store", true);
+    let show_headline = choices.for_all_runs("embed-headline", true);
+    let show_pseudocode = choices.for_all_runs("embed-pseudocode", false);
+    let stop_hint = move || match (typed_stop(), stop_time()) {
+        (Some(_), None) => t!("share-stop-too-early", ms = format_instant(start.time())),
+        (None, _) if is_stop_invalid() => t!("share-stop-invalid").into(),
+        (None, _) if looping.get() => t!("share-loop-needs-stop").into(),
+        _ => String::new(),
+    };
     let frame = Memo::new(move |_| {
         let (width, height) = size.pixels();
         let mut frame = EmbedConfig { width, height, base_url: base_url.url.get(), ..default_frame.get_value() };
@@ -69,17 +89,11 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         frame
     });
     let snippet = Memo::new(move |_| frame.with(|frame| frame.snippet(format.get())));
-    let select = |name: &'static str,
-                  test_id: &'static str,
-                  options: [(&'static str, &'static str); 3],
-                  value: RwSignal<String>| {
-        let list = options.into_iter().map(|(id, label)| view! { <option value=id>{label}</option> }).collect_view();
-        view! {
-            <label class="field">{name}
-                <select class="pick" data-act=test_id prop:value=value on:change=move |event| value.set(event_target_value(&event))>{list}</select>
-            </label>
-        }
-    };
+    let control_options = vec![
+        ("full", t!("share-controls-full")),
+        ("minimal", t!("share-controls-minimal")),
+        ("none", t!("share-controls-none")),
+    ];
     let checkbox = |name: &'static str, test_id: &'static str, value: RwSignal<bool>| {
         view! {
             <label class="check"><input type="checkbox" data-act=test_id prop:checked=value on:change=move |event| value.set(event_target_checked(&event))/>{name}</label>
@@ -88,7 +102,7 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let format_buttons = SnippetFormat::ALL.into_iter().zip(share_dialog::embed_formats()).map(|(option, name)| {
         let is_selected = move || format.get() == option;
         view! {
-            <button class="chip-button" data-form=option.id() aria-pressed=move || is_selected().to_string() on:click=move |_| format.set(option)>{name}</button>
+            <button class="chip-button" data-form=option.id() aria-pressed=move || is_selected().to_string() on:click=move |_| format_id.set(option.id().to_owned())>{name}</button>
         }
     });
     // Add `?preview`, because browsers refuse to load an iframe that has the same URL as its parent.
@@ -111,29 +125,21 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
     let is_file = app_base_url().starts_with("file:");
     view! {
         <div class="share-options">
-            <label class="field">{t!("share-start-at")}
-                <select class="pick" data-act="Start" on:change=move |event| start.mode.set(match event_target_value(&event).as_str() {
-                    "beginning" => StartMode::Beginning,
-                    "event" => StartMode::Event,
-                    _ => StartMode::Now,
-                })>
-                    <option value="here">{t!("share-start-now")}</option>
-                    <option value="beginning">{t!("share-start-beginning")}</option>
-                    <option value="event">{t!("share-start-event")}</option>
-                </select>
+            <div class="field">
+                <Select label=t!("share-start-at") test_id="Start" options=start_options() value=start.mode/>
                 <EventField start/>
-            </label>
+            </div>
             <label class="field">{t!("share-stop-at")}
-                <input class="pick seed-field" data-act="Stop" aria-invalid=move || is_stop_invalid().to_string() prop:value=stop on:change=move |event| stop.set(event_target_value(&event))/>
+                <input class="pick seed-field" data-act="Stop" data-kept aria-invalid=move || is_stop_invalid().to_string() prop:value=stop on:change=move |event| stop.set(event_target_value(&event))/>
             </label>
             <label class="field">{t!("share-caption")}
-                <input class="pick" data-act="Caption" maxlength="120" prop:value=caption on:change=move |event| caption.set(event_target_value(&event))/>
+                <input class="pick" data-act="Caption" data-kept maxlength="120" prop:value=caption on:change=move |event| caption.set(event_target_value(&event))/>
             </label>
             <SizeFields size/>
-            {select(t!("share-controls"), "Controls", [("full", t!("share-controls-full")), ("minimal", t!("share-controls-minimal")), ("none", t!("share-controls-none"))], controls)}
-            {select(t!("share-theme"), "FrameTheme", [("auto", t!("share-theme-auto")), ("light", t!("share-theme-light")), ("dark", t!("share-theme-dark"))], theme)}
+            <Select label=t!("share-controls") test_id="Controls" options=control_options value=controls/>
+            <Select label=t!("share-theme") test_id="FrameTheme" options=theme_options() value=theme/>
         </div>
-        <p class="hint wrong" role="status">{move || if is_stop_invalid() { t!("share-stop-invalid") } else if looping.get() && stop_time().is_none() { t!("share-loop-needs-stop") } else { "" }}</p>
+        <p class="hint wrong" role="status">{stop_hint}</p>
         <div class="checks">
             {checkbox(t!("share-lock-faults"), "Lock", locked)}
             {checkbox(t!("share-autoplay"), "Autoplay", autoplay)}

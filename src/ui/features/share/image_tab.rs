@@ -1,12 +1,13 @@
 //! The Image tab, which exports the run as a still image, an animation, a GIF, a diagram or a transcript.
 
 use super::base_url::BaseUrl;
-use super::default_range::keep_default_exportable;
+use super::choices::Choices;
 use super::gif::load_gif_panel;
+use super::image_options::ImageOptions;
+use super::moment::{Moment, MomentField};
 use super::press_option::with_press_option;
-use super::range_fields::{RangeFields, TimeRange};
-use super::run_links::export_context;
-use super::run_links::{file_stem, now_ms};
+use super::range_fields::RangeFields;
+use super::run_links::{export_context, file_stem};
 use crate::ui::browser::downloads::{download_url, svg_data_url};
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::scope::{spawn, spawn_for_app};
@@ -16,15 +17,13 @@ use crate::ui::features::image_export::style_sheets::AppStyles;
 use crate::ui::session::Session;
 use crate::ui::widgets::copy_button::CopyButton;
 use conclave_engine::playback::{Recording, SeekTarget};
-use conclave_engine::sim::MILLISECOND;
 use conclave_formats::replay::replay_until;
 use conclave_render::Theme;
 use conclave_render::export::{
-    ExportContext, ExportError, ImageSize, TimeSpan, export_animation, export_mermaid, export_sequence,
-    export_snapshot, export_spacetime, export_steps, export_transcript,
+    ExportContext, ExportError, SpanKind, TimeSpan, export_animation, export_first_fitting, export_mermaid,
+    export_sequence, export_snapshot, export_spacetime, export_steps, export_transcript,
 };
-use conclave_render::story::{key_moment, key_span};
-use conclave_state::export_range;
+use conclave_render::story::key_moment;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -38,6 +37,37 @@ enum ImageKind {
     Transcript,
 }
 
+impl ImageKind {
+    /// The word for it in file names and stored choices.
+    fn id(self) -> &'static str {
+        match self {
+            ImageKind::Still => "still",
+            ImageKind::Animation => "animation",
+            ImageKind::Sequence => "sequence",
+            ImageKind::SpaceTime => "space-time",
+            ImageKind::Transcript => "transcript",
+        }
+    }
+
+    fn span_kind(self) -> SpanKind {
+        match self {
+            ImageKind::Animation => SpanKind::Animation,
+            ImageKind::SpaceTime => SpanKind::ToScale,
+            _ => SpanKind::List,
+        }
+    }
+
+    /// The still has the plain name, to which the Markdown snippet refers.
+    fn file_name(self, session: Session, extension: &str) -> String {
+        match self {
+            ImageKind::Still => format!("{}.{extension}", file_stem(session)),
+            kind => format!("{}-{}.{extension}", file_stem(session), kind.id()),
+        }
+    }
+}
+
+type SpanExport = fn(&Recording, TimeSpan, &ExportContext) -> Result<String, ExportError>;
+
 /// The export types with their names. `None` stands for GIF.
 fn image_kinds() -> [(Option<ImageKind>, &'static str); 6] {
     [
@@ -48,11 +78,6 @@ fn image_kinds() -> [(Option<ImageKind>, &'static str); 6] {
         (Some(ImageKind::SpaceTime), t!("share-image-space-time")),
         (Some(ImageKind::Transcript), t!("share-image-transcript")),
     ]
-}
-
-fn range_until_now(session: Session) -> (u64, u64) {
-    let last_action_ms = session.with_sim(|sim| sim.history().actions.last().map(|action| action.at / MILLISECOND));
-    export_range::ending_at(now_ms(session), last_action_ms)
 }
 
 /// Whether the exports show the user's steps, which need no time range.
@@ -73,11 +98,17 @@ fn played_steps(session: Session) -> Option<(Recording, TimeSpan)> {
 
 #[component]
 pub fn ImageTab(session: Session, base_url: BaseUrl, shows_answers: bool) -> impl IntoView {
-    let selected = RwSignal::new(Some(if has_steps(session) { ImageKind::Sequence } else { ImageKind::Still }));
+    // No time passes between steps, so a time axis would show nothing.
+    let is_offered = move |kind: &Option<ImageKind>| *kind != Some(ImageKind::SpaceTime) || !has_steps(session);
+    let id_of = |kind: Option<ImageKind>| kind.map_or("gif", ImageKind::id);
+    let default = Some(if has_steps(session) { ImageKind::Sequence } else { ImageKind::Still });
+    let choice = Choices::from_context().for_this_run("image-kind", String::new());
+    let selected = Memo::new(move |_| {
+        let mut offered = image_kinds().into_iter().map(|(kind, _)| kind).filter(is_offered);
+        offered.find(|&kind| *choice.read() == id_of(kind)).unwrap_or(default)
+    });
     let is_gif = Memo::new(move |_| selected.get().is_none());
     let kind = Memo::new(move |_| selected.get().unwrap_or(ImageKind::Still));
-    // No time passes between steps, so a time axis would show nothing.
-    let is_offered = |(kind, _): &(Option<ImageKind>, &str)| *kind != Some(ImageKind::SpaceTime) || !has_steps(session);
     let panel = move |recording: Recording| {
         let content = move || {
             let recording = recording.clone();
@@ -89,15 +120,61 @@ pub fn ImageTab(session: Session, base_url: BaseUrl, shows_answers: bool) -> imp
         };
         content.into_any()
     };
-    let kind_buttons = image_kinds().into_iter().filter(is_offered).map(|(option, name)| {
+    let kind_buttons = image_kinds().into_iter().filter(|(kind, _)| is_offered(kind)).map(|(option, name)| {
         view! {
-            <button class="chip-button" data-kind=name aria-pressed=move || (selected.get() == option).to_string() on:click=move |_| selected.set(option)>{name}</button>
+            <button class="chip-button" data-kind=name aria-pressed=move || (selected.get() == option).to_string() on:click=move |_| choice.set(id_of(option).to_owned())>{name}</button>
         }
     });
     view! {
         <div class="chip-row" role="group" aria-label=t!("share-image-type")>{kind_buttons.collect_view()}</div>
         {with_press_option(session.recording(), Box::new(panel))}
     }
+}
+
+/// The time span that was exported, and the result.
+type Export = (TimeSpan, Result<String, ExportError>);
+
+/// Stands in for the span of an image that has no time range.
+const NO_SPAN: TimeSpan = TimeSpan { from: 0, to: 0 };
+
+fn export_image(
+    session: Session,
+    recording: &Recording,
+    kind: ImageKind,
+    moment: Moment,
+    context: &ExportContext,
+) -> Export {
+    let export: SpanExport = match kind {
+        ImageKind::Still => return (NO_SPAN, export_still(session, recording, moment, context)),
+        ImageKind::Animation => export_animation,
+        ImageKind::Sequence => export_sequence,
+        ImageKind::SpaceTime => export_spacetime,
+        ImageKind::Transcript => export_transcript,
+    };
+    let Some((played, span)) = played_steps(session) else {
+        return export_first_fitting(&moment.spans(recording, kind.span_kind()), &|span| {
+            export(recording, span, context)
+        });
+    };
+    if kind == ImageKind::Sequence
+        && let Some(svg) = session.with_player(|player| export_steps(player, context))
+    {
+        return (span, Ok(svg));
+    }
+    (span, export(&played, span, context))
+}
+
+fn export_still(
+    session: Session,
+    recording: &Recording,
+    moment: Moment,
+    context: &ExportContext,
+) -> Result<String, ExportError> {
+    if !moment.is_key() {
+        return Ok(session.with_sim(|sim| export_snapshot(sim, context)));
+    }
+    let player = replay_until(recording, SeekTarget::At(key_moment(recording)?))?;
+    Ok(export_snapshot(player.sim(), context))
 }
 
 /// The options, preview and buttons for every export type except GIF.
@@ -111,115 +188,57 @@ fn SvgPanel(
 ) -> impl IntoView {
     let sheets = RwSignal::new(None::<AppStyles>);
     spawn(async move { sheets.set(Some(AppStyles::load().await)) });
-    let theme = RwSignal::new(Theme::Auto);
-    let format = RwSignal::new(ImageSize::Desktop);
+    let options = ImageOptions::new("image-theme", Theme::Auto);
+    let moment = Moment::new(session, &recording);
     let recording = StoredValue::new(recording);
-    // Without captions, the user most likely paused at the moment to share.
-    let starts_at_key = recording.with_value(|recording| recording.scenario.is_narrated());
-    let shows_key = RwSignal::new(starts_at_key);
-    let default_range = move || {
-        let key = shows_key.get_untracked().then(|| recording.with_value(key_span).ok()).flatten();
-        let in_ms = key.map(|span| (span.from / MILLISECOND, span.to.div_ceil(MILLISECOND)));
-        in_ms.unwrap_or_else(|| range_until_now(session))
-    };
-    let (from, to) = default_range();
-    let range = TimeRange::new(from, to);
-    let span = move || range.span();
-    let shows_steps = move || kind.get() != ImageKind::Still && has_steps(session);
-    // Returns `None` until the style sheets have loaded. A `kind` of `None` renders Mermaid text.
-    let render = move |kind: Option<ImageKind>| -> Option<Result<String, ExportError>> {
+    let is_still = Signal::derive(move || kind.get() == ImageKind::Still);
+    let shows_steps = Signal::derive(move || !is_still.get() && has_steps(session));
+    // Returns `None` until the style sheets have loaded.
+    let with_context = move |export: &dyn Fn(&ExportContext) -> Export| {
         sheets.with(|sheets| {
-            let context = export_context(
-                sheets.as_ref()?,
-                session,
-                &recording.read_value(),
-                theme.get(),
-                base_url.url.get(),
-                shows_answers,
-            );
-            let context = ExportContext { image_size: format.get(), ..context };
-            match (kind, played_steps(session)) {
-                (None, Some((recording, span))) => return Some(export_mermaid(&recording, span, &context)),
-                (Some(ImageKind::Transcript), Some((recording, span))) => {
-                    return Some(export_transcript(&recording, span, &context));
-                }
-                (Some(ImageKind::Animation), Some((recording, span))) => {
-                    return Some(export_animation(&recording, span, &context));
-                }
-                _ => {}
-            }
-            Some(recording.with_value(|recording| {
-                match kind {
-                    Some(ImageKind::Still) if shows_key.get() => key_moment(recording)
-                        .and_then(|at| replay_until(recording, SeekTarget::At(at)))
-                        .map(|replayed| export_snapshot(replayed.sim(), &context))
-                        .map_err(ExportError::from),
-                    Some(ImageKind::Still) => Ok(session.with_sim(|sim| export_snapshot(sim, &context))),
-                    Some(ImageKind::Animation) => export_animation(recording, span(), &context),
-                    Some(ImageKind::Sequence) => {
-                        let steps = has_steps(session).then(|| session.with_player(|it| export_steps(it, &context)));
-                        steps.flatten().map_or_else(|| export_sequence(recording, span(), &context), Ok)
-                    }
-                    Some(ImageKind::SpaceTime) => export_spacetime(recording, span(), &context),
-                    Some(ImageKind::Transcript) => export_transcript(recording, span(), &context),
-                    None => export_mermaid(recording, span(), &context),
-                }
-            }))
+            let run = recording.read_value();
+            let context =
+                export_context(sheets.as_ref()?, session, &run, options.theme(), base_url.url.get(), shows_answers);
+            Some(export(&ExportContext { image_size: options.size(), ..context }))
         })
     };
-    let output = Memo::new(move |_| render(Some(kind.get())));
-    let set_default_range = keep_default_exportable(range, output);
-    let choose_moment = move |event| {
-        shows_key.set(event_target_value(&event) == "key");
-        set_default_range(default_range());
-    };
-    let mermaid_text =
-        Signal::derive(move || render(None).unwrap_or(Ok(String::new())).unwrap_or_else(|error| error.to_string()));
-    let transcript_text =
-        Signal::derive(move || output.with(|output| output.clone().and_then(Result::ok).unwrap_or_default()));
-    let svg = move || output.with(|output| output.clone().and_then(Result::ok));
+    let output = Memo::new(move |_| {
+        with_context(&|context| export_image(session, &recording.read_value(), kind.get(), moment, context))
+    });
+    let shown_span = Signal::derive(move || output.with(|output| output.as_ref().map_or(NO_SPAN, |(span, _)| *span)));
+    let mermaid_text = Signal::derive(move || {
+        let (run, span) = played_steps(session).unwrap_or_else(|| (recording.get_value(), shown_span.get()));
+        let mermaid = with_context(&|context| (span, export_mermaid(&run, span, context)));
+        mermaid.map(|(_, text)| text.unwrap_or_else(|error| error.to_string())).unwrap_or_default()
+    });
+    let svg = move || output.with(|output| output.as_ref()?.1.clone().ok());
+    let transcript_text = Signal::derive(move || svg().unwrap_or_default());
     let save_text = move |_| {
         if let Some(text) = svg() {
             let data_url = format!("data:text/plain;charset=utf-8,{}", js_sys::encode_uri_component(&text));
-            download_url(&data_url, &(file_stem(session) + ".txt"));
+            download_url(&data_url, &kind.get().file_name(session, "txt"));
         }
     };
     let save_svg = move |_| {
         if let Some(svg) = svg() {
-            download_url(&svg_data_url(&svg), &(file_stem(session) + ".svg"));
+            download_url(&svg_data_url(&svg), &kind.get().file_name(session, "svg"));
         }
     };
     let save_png = move |_| {
         let tokens = sheets.with(|sheets| sheets.as_ref().map(|styles| styles.sheets().tokens.to_owned()));
-        let (Some((svg, tokens)), name) = (svg().zip(tokens), file_stem(session) + ".png") else { return };
+        let (Some((svg, tokens)), name) = (svg().zip(tokens), kind.get().file_name(session, "png")) else { return };
         spawn_for_app(async move { save_svg_as_png(&EmbeddedFont::load(&tokens).await.add_to(&svg), name) });
     };
     view! {
         <div class="share-options">
-            <label class="field" class:gone=shows_steps>{t!("share-moment")}
-                <select class="pick" data-act="Moment" on:change=choose_moment>
-                    <option value="current">{t!("share-moment-current")}</option>
-                    <option value="key" selected=starts_at_key>{t!("share-moment-key")}</option>
-                </select>
-            </label>
-            <RangeFields range hidden=Signal::derive(move || kind.get() == ImageKind::Still || shows_steps())/>
-            <label class="field" class:gone=move || kind.get() == ImageKind::Transcript>{t!("share-theme")}
-                <select class="pick" data-act="Look" on:change=move |event| theme.set(Theme::from_name(&event_target_value(&event)).unwrap_or_default())>
-                    <option value="auto">{t!("share-theme-auto")}</option>
-                    <option value="light">{t!("share-theme-light")}</option>
-                    <option value="dark">{t!("share-theme-dark")}</option>
-                </select>
-            </label>
-            <label class="field" class:gone=move || !matches!(kind.get(), ImageKind::Still | ImageKind::Animation)>{t!("share-size")}
-                <select class="pick" data-act="Format" on:change=move |event| format.set(if event_target_value(&event) == "phone" { ImageSize::Phone } else { ImageSize::Desktop })>
-                    <option value="page">{t!("share-image-desktop")}</option>
-                    <option value="phone">{t!("share-image-phone")}</option>
-                </select>
-            </label>
+            <MomentField moment is_still hidden=shows_steps/>
+            <RangeFields range=moment.range shown=shown_span hidden=Signal::derive(move || is_still.get() || shows_steps.get())/>
+            {options.theme_field(true, Signal::derive(move || kind.get() == ImageKind::Transcript))}
+            {options.size_field(Signal::derive(move || !matches!(kind.get(), ImageKind::Still | ImageKind::Animation)))}
         </div>
-        <p class="hint wrong" role="status">{move || range.error()}</p>
+        <p class="hint wrong" role="status">{move || moment.range.error()}</p>
         <div class="share-picture" role="group" aria-label=t!("share-preview") tabindex="0">
-            {move || output.with(|output| match output {
+            {move || output.with(|output| match output.as_ref().map(|(_, result)| result) {
                 None => ().into_any(),
                 Some(Ok(text)) if kind.get() == ImageKind::Transcript => view! { <pre>{text.clone()}</pre> }.into_any(),
                 Some(Ok(svg)) => view! { <img alt=t!("share-preview") src=svg_data_url(svg)/> }.into_any(),

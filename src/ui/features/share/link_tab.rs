@@ -3,7 +3,7 @@
 use super::base_url::BaseUrl;
 use super::offline_export::OfflineExport;
 use super::run_links::run_query;
-use super::start_position::{EventField, StartMode, StartPosition};
+use super::start_position::{EventField, StartPosition, start_options};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::copy_button::CopyField;
@@ -15,7 +15,7 @@ use leptos::prelude::*;
 
 #[component]
 pub fn LinkTab(session: Session, base_url: BaseUrl) -> impl IntoView {
-    let start = StartPosition::new(session);
+    let start = StartPosition::new(session, "link-start", "link-event");
     let protocol = session.setup().with_untracked(|setup| setup.algorithm().id());
     let query = run_query(session);
     let payload = session.link().encode();
@@ -29,18 +29,16 @@ pub fn LinkTab(session: Session, base_url: BaseUrl) -> impl IntoView {
         format!("{}#/play/{protocol}?{query}{moment}{tabs}", base_url.url.get())
     });
     let fragment = Signal::derive(move || url.with(|url| url[url.find('#').unwrap_or(url.len())..].to_owned()));
-    let radio = move |name: &'static str, value: StartMode| {
+    let radio = move |(id, name): (&'static str, &'static str)| {
         view! {
-            <label class="check"><input type="radio" name="start" data-start=name prop:checked=move || start.mode.get() == value on:change=move |_| start.mode.set(value)/>{name}</label>
+            <label class="check"><input type="radio" name="start" data-start=name prop:checked=move || *start.mode.read() == id on:change=move |_| start.mode.set(id.to_owned())/>{name}</label>
         }
     };
     view! {
         <p class="hint">{t!("share-link-hint")}</p>
         <fieldset class="checks">
             <legend>{t!("share-start-at")}</legend>
-            {radio(t!("share-start-now"), StartMode::Now)}
-            {radio(t!("share-start-beginning"), StartMode::Beginning)}
-            {radio(t!("share-start-event"), StartMode::Event)}
+            {start_options().into_iter().map(radio).collect_view()}
             <EventField start/>
         </fieldset>
         <CopyField text=url label=share_dialog::tabs()[0]/>

@@ -2,13 +2,15 @@
 
 mod authoring;
 mod base_url;
-mod default_range;
+mod choices;
 pub mod dialog;
 mod embed_size;
 mod embed_tab;
 mod gif;
+mod image_options;
 mod image_tab;
 mod link_tab;
+mod moment;
 pub mod offline_export;
 mod press_option;
 mod range_fields;

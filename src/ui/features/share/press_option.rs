@@ -1,5 +1,6 @@
 //! Lets an export include a press of the figure's button.
 
+use super::choices::Choices;
 use conclave_engine::playback::Recording;
 use conclave_render::story::with_button_pressed;
 use conclave_text::t;
@@ -11,7 +12,7 @@ pub fn with_press_option(recording: Recording, panel: Box<dyn Fn(Recording) -> A
     let label = t!("share-press-button", label = button.label);
     let pressed = with_button_pressed(&recording, None).ok();
     let is_disabled = pressed.is_none();
-    let includes_press = RwSignal::new(!is_disabled);
+    let includes_press = Choices::from_context().for_this_run("press", true);
     let content = move || {
         let run = pressed.as_ref().filter(|_| includes_press.get()).unwrap_or(&recording);
         untrack(|| panel(run.clone()))
@@ -20,7 +21,7 @@ pub fn with_press_option(recording: Recording, panel: Box<dyn Fn(Recording) -> A
     view! {
         <div class="chip-row">
             <label class="check">
-                <input type="checkbox" disabled=is_disabled prop:checked=includes_press on:change=toggle/>
+                <input type="checkbox" disabled=is_disabled prop:checked=move || includes_press.get() && !is_disabled on:change=toggle/>
                 {label}
             </label>
         </div>

@@ -87,5 +87,8 @@ pub fn export_context<'a>(
         true if shows_answers => Prospects::Answered,
         true => Prospects::Asked,
     };
-    ExportContext { prospects, ..ExportContext::new(run, &frame.play_url(), styles.sheets(), theme) }
+    ExportContext {
+        prospects,
+        ..ExportContext::new(run, &frame.play_url(), styles.sheets(), theme).with_values_of(run)
+    }
 }

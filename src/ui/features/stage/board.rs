@@ -45,7 +45,7 @@ pub(super) fn log_layer(ctx: StageContext) -> Memo<bool> {
         if layers.with(StageLayer::Store, true) != Layers::default() {
             return layers.shows(StageLayer::Log);
         }
-        let is_wanted = ctx.session.setup().with(|setup| match ctx.is_play_page {
+        let is_wanted = ctx.session.setup().with(|setup| match ctx.follows_writes {
             true => setup.scenario.is_about_logs(),
             false => setup.scenario.involves_logs(),
         });

@@ -39,6 +39,8 @@ pub(super) struct StageContext {
     pub locked: bool,
     /// Whether this is the stage of the Play page, whose panels control its layers.
     pub is_play_page: bool,
+    /// Whether writes are shown as values on the nodes, so that they need no board.
+    pub follows_writes: bool,
 }
 
 impl StageContext {

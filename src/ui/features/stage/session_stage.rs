@@ -14,7 +14,7 @@ use leptos::prelude::*;
 pub enum StageMode {
     ReadOnly,
     Interactive,
-    /// Like `Interactive`, but the board starts out hidden unless the scenario is about the logs.
+    /// Like `Interactive`, but the panels of the Play page control it.
     Play,
 }
 
@@ -33,6 +33,9 @@ pub fn SessionStage(
     /// The stage's element ID. A second stage on the same page must override the default.
     #[prop(default = "stage")]
     id: &'static str,
+    /// Whether the page has a `WriteLayer`. The board then starts out hidden unless the scenario is about the logs.
+    #[prop(optional)]
+    follows_writes: bool,
     /// Extra elements to place in the picture's container.
     #[prop(optional)]
     children: Option<Children>,
@@ -51,6 +54,7 @@ pub fn SessionStage(
         stroke: RwSignal::new(None),
         locked: mode == StageMode::ReadOnly,
         is_play_page: mode == StageMode::Play,
+        follows_writes: follows_writes || mode == StageMode::Play,
     };
     view! {
         <div class="stage-room" id=id data-keys=t!("stage-keys")>

@@ -25,7 +25,7 @@ chunk! { figure:
 }
 
 chunk! { figure_values:
-    /// Call this before opening a figure that lists the `values` layer.
+    /// Call this before opening a figure that lists the `values` layer, or a run whose writes the player follows.
     pub fn load_values() -> () { register_values() }
 }
 

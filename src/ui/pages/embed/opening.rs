@@ -53,6 +53,14 @@ impl Source {
         }
     }
 
+    fn has_writes(&self) -> bool {
+        match self {
+            Source::Setup(setup) => setup.scenario.script.iter().any(|entry| entry.action.is_write()),
+            Source::Link(link) => link.recordings()[0].has_writes(),
+            Source::File(recording, _) => recording.has_writes(),
+        }
+    }
+
     fn scenario(&self) -> &Scenario {
         match self {
             Source::Setup(setup) => &setup.scenario,
@@ -165,7 +173,7 @@ async fn show(embed: Embed, source: Source, view: ViewOptions) -> Result<(), Err
     if is_figure {
         figure::preload().await?;
     }
-    if scenario.shows_values() {
+    if scenario.shows_values() || !is_figure && source.has_writes() {
         figure::load_values().await?;
     }
     if !is_first && (is_figure || embed.is_figure()) {

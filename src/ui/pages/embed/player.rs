@@ -16,15 +16,15 @@ use crate::ui::features::playback::fast_forward::FastForwardIndicator;
 use crate::ui::features::playback::slow_motion::SlowMotionIndicator;
 use crate::ui::features::pseudocode::{LazyPseudocode, PseudocodeAccess};
 use crate::ui::features::run_dialogs::LazyStageMenus;
-use crate::ui::features::stage::StageSignals;
 use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
+use crate::ui::features::stage::{StageSignals, WriteLayer};
 use crate::ui::features::timeline::{Scrubber, Timeline, lane_count};
 use crate::ui::session::{Session, autosave};
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::Micros;
 use conclave_formats::embed::preferred_height;
-use conclave_formats::url::{Controls, short_url};
+use conclave_formats::url::{Controls, SharedTab, short_url};
 use conclave_render::story::Pace;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -73,6 +73,7 @@ pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
     let session = embed.session();
     let view = embed.view();
     let locked = view.locked;
+    let shows_logs = view.tabs.contains(&SharedTab::Log);
     let title = Memo::new(move |_| embed.title());
     let caption = shown_caption(session);
     controls::enforce_stop_time(session, stop, embed.asks_for_loop());
@@ -113,6 +114,9 @@ pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
     render_effect(move || signals.shows_legend.set_if_changed(show_legend[usize::from(is_large())]));
     let show_timeline = Memo::new(move |_| shows("timeline", is_large()));
     signals.layers.update(|layers| *layers = layers.with(StageLayer::Store, show_store));
+    if shows_logs {
+        signals.layers.update(|layers| *layers = layers.with(StageLayer::Log, true));
+    }
     let class = format!("embed controls-{}", controls.name());
     let lane_style = move || format!("--lanes:{}", session.setup().with(lane_count));
     view! {
@@ -132,7 +136,8 @@ pub fn EmbeddedRun(embed: Embed, stop: Option<Micros>) -> impl IntoView {
                         <p class="headline-why">{move || headline().1}</p>
                     </div>
                 })}
-                <SessionStage session signals mode=StageMode::from_locked(locked)>
+                <SessionStage session signals mode=StageMode::from_locked(locked) follows_writes=true>
+                    <WriteLayer session signals/>
                     <Show when=move || show_store && has_workload(session)><LedgerToggle session/></Show>
                     {pace_indicator}
                 </SessionStage>

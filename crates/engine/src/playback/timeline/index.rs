@@ -93,7 +93,15 @@ impl TimelineIndex {
             EventKind::Sent { message, arrives_at, loss } => {
                 let to = kernel.topology.slot(message.to);
                 let flight = find_flight(kernel, event.id);
-                let segment = Segment::new(event, (slot as u8, to as u8), &message, flight, (arrives_at, loss));
+                let is_acknowledgment = simulation.facts().is_acknowledgment(event);
+                let segment = Segment::new(
+                    event,
+                    (slot as u8, to as u8),
+                    &message,
+                    flight,
+                    (arrives_at, loss),
+                    is_acknowledgment,
+                );
                 self.traffic.record(&segment, kernel.topology.slot_count());
                 self.messages.push(segment);
             }

@@ -40,6 +40,8 @@ pub struct Segment {
     pub kind: u8,
     pub shape: Shape,
     pub state: DeliveryState,
+    /// Whether it acknowledges new log entries.
+    pub is_acknowledgment: bool,
 }
 
 pub const NO_TERM: u64 = u64::MAX;
@@ -51,6 +53,7 @@ impl Segment {
         message: &MessageRef,
         flight: Option<&Flight>,
         (arrives_at, loss): (Option<Micros>, Option<LossReason>),
+        is_acknowledgment: bool,
     ) -> Segment {
         // The kernel only briefly retains the time at which a lost message would have arrived.
         let expected_arrival = flight.map_or(event.at + 20 * MILLISECOND, |flight| flight.arrives_at);
@@ -62,12 +65,25 @@ impl Segment {
         let term = flight.and_then(|flight| flight.term).map_or(NO_TERM, |term| term.number);
         let shape = flight.map_or(Shape::Reply, |flight| flight.shape);
         let (sent_event, sent_at, sequence, kind) = (event.id, event.at, message.nth, message.kind);
-        Segment { sent_event, sent_at, end_event, end_at, term, sequence, from, to, kind, shape, state }
+        Segment {
+            sent_event,
+            sent_at,
+            end_event,
+            end_at,
+            term,
+            sequence,
+            from,
+            to,
+            kind,
+            shape,
+            state,
+            is_acknowledgment,
+        }
     }
 
     /// Whether this is steady-state traffic: a heartbeat or a plain reply.
     pub fn is_routine(&self) -> bool {
-        matches!(self.shape, Shape::Heartbeat | Shape::Reply)
+        matches!(self.shape, Shape::Heartbeat | Shape::Reply) && !self.is_acknowledgment
     }
 }
 

@@ -3,7 +3,7 @@
 use super::disk::{Entry, PartitionState};
 use crate::sim::Micros;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::Purpose::{Election, Rejection, Replication, Request, Routine};
+use crate::sim::network::message::Purpose::{Acknowledgment, Election, Rejection, Replication, Request, Routine};
 use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Shape};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -39,7 +39,7 @@ impl message::Message for Message {
         MessageKind { id: "beat", fields: &[], purposes: &[Routine] },
         MessageKind { id: "state", fields: &["epoch", "leader", "version"], purposes: &[Election, Routine] },
         MessageKind { id: "alter_isr", fields: &["epoch", "version"], purposes: &[Request] },
-        MessageKind { id: "fetch", fields: &["epoch", "offset"], purposes: &[Request, Routine] },
+        MessageKind { id: "fetch", fields: &["epoch", "offset"], purposes: &[Request, Routine, Acknowledgment] },
         MessageKind { id: "records", fields: &["epoch", "offset", "count"], purposes: &[Replication, Routine] },
         MessageKind { id: "diverged", fields: &["epoch", "offset"], purposes: &[Rejection] },
         MessageKind { id: "fenced", fields: &["epoch"], purposes: &[Rejection] },

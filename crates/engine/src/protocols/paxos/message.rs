@@ -4,7 +4,7 @@ use super::value::Value;
 use super::{Ballot, Slot};
 use crate::sim::cluster::term_and_role::Term;
 use crate::sim::network::message::Purpose::{
-    Candidacy, DurableVote, Election, Heartbeat, Rejection, Replication, Request,
+    Acknowledgment, Candidacy, DurableVote, Election, Heartbeat, Rejection, Replication, Request,
 };
 use crate::sim::network::message::{ABSENT, FieldValues, Message, MessageKind, Shape};
 
@@ -87,7 +87,7 @@ impl Message for PaxosMessage {
             fields: &["ballot", "by", "slot", "value", "chosen"],
             purposes: &[Request, Replication],
         },
-        MessageKind { id: "accepted", fields: &["ballot", "by", "slot", "value"], purposes: &[] },
+        MessageKind { id: "accepted", fields: &["ballot", "by", "slot", "value"], purposes: &[Acknowledgment] },
         MessageKind {
             id: "nack",
             fields: &["ballot", "by", "promised", "promised_by", "leased"],

@@ -2,7 +2,9 @@
 
 use super::log::Entry;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::network::message::Purpose::{Candidacy, DurableVote, Election, Heartbeat, Replication, Vote};
+use crate::sim::network::message::Purpose::{
+    Acknowledgment, Candidacy, DurableVote, Election, Heartbeat, Replication, Vote,
+};
 use crate::sim::network::message::{self, ABSENT, FieldValues, MessageKind, Shape};
 use crate::sim::{MembershipChange, NodeSet, RequestId, ShortText};
 
@@ -155,7 +157,11 @@ impl message::Message for Message {
             purposes: &[Replication],
         },
         MessageKind { id: "heartbeat", fields: &["term", "prev_index", "prev_term", "commit"], purposes: &[Heartbeat] },
-        MessageKind { id: "append_reply", fields: &["term", "success", "index", "hint_term"], purposes: &[Heartbeat] },
+        MessageKind {
+            id: "append_reply",
+            fields: &["term", "success", "index", "hint_term"],
+            purposes: &[Heartbeat, Acknowledgment],
+        },
         MessageKind { id: "timeout_now", fields: &["term"], purposes: &[Election] },
         MessageKind { id: "snapshot", fields: &["term", "last_index", "last_term"], purposes: &[Replication] },
         MessageKind { id: "read_index", fields: &["term", "request"], purposes: &[] },

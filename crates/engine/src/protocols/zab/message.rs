@@ -83,7 +83,7 @@ impl message::Message for Message {
         MessageKind { id: "proposal", fields: TXN_FIELDS, purposes: &[Purpose::Replication] },
         MessageKind { id: "commit", fields: ZXID_FIELDS, purposes: &[] },
         MessageKind { id: "new_leader", fields: &["epoch"], purposes: &[] },
-        MessageKind { id: "ack", fields: ZXID_FIELDS, purposes: &[] },
+        MessageKind { id: "ack", fields: ZXID_FIELDS, purposes: &[Purpose::Acknowledgment] },
         MessageKind { id: "up_to_date", fields: &[], purposes: &[] },
         MessageKind { id: "ping", fields: &[], purposes: &[Purpose::Heartbeat] },
         MessageKind { id: "pong", fields: &[], purposes: &[Purpose::Routine] },

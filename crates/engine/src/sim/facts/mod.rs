@@ -36,6 +36,7 @@
 //! Every run tracks tenures. Outages and elections need a history, however short. The transitions that script triggers
 //! read are tracked only in a run that uses such a trigger.
 
+mod acknowledgments;
 mod app;
 mod availability;
 mod candidacies;

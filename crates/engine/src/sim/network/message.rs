@@ -42,6 +42,9 @@ pub enum Purpose {
     Routine,
     /// The message carries log entries to be replicated.
     Replication,
+    /// Tells the leader that the sender stores log entries. A kind that is also sent routinely says how much of the log
+    /// in an `index` or `offset` field.
+    Acknowledgment,
 }
 
 /// Describes one of a protocol's message types. Its number is its index in `Message::KINDS`.
@@ -63,6 +66,14 @@ impl MessageKind {
     pub fn field(&self, values: &FieldValues, name: &str) -> Option<u64> {
         let index = self.fields.iter().position(|&field| field == name)?;
         values.get(index).copied().filter(|&value| value != ABSENT)
+    }
+
+    /// The name and value of the field in which a message of this kind acknowledges a log position.
+    pub fn log_position(&self, values: &FieldValues) -> Option<(&'static str, u64)> {
+        if !self.has_purpose(Purpose::Acknowledgment) {
+            return None;
+        }
+        ["index", "offset"].into_iter().find_map(|name| Some((name, self.field(values, name)?)))
     }
 
     /// Whether a message of this kind is background traffic: a heartbeat, or a periodic message without log entries.

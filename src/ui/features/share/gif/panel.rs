@@ -8,7 +8,9 @@ use crate::ui::browser::scope::{LatestTask, spawn};
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use crate::ui::features::image_export::style_sheets::AppStyles;
 use crate::ui::features::share::base_url::BaseUrl;
-use crate::ui::features::share::range_fields::{RangeFields, TimeRange};
+use crate::ui::features::share::choices::Choices;
+use crate::ui::features::share::image_options::ImageOptions;
+use crate::ui::features::share::range_fields::{RangeFields, TypedRange};
 use crate::ui::features::share::run_links::export_context;
 use crate::ui::features::share::run_links::{file_stem, now_ms};
 use crate::ui::session::Session;
@@ -16,7 +18,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_raster::{Clip, DEFAULT_GIF_WIDTH, choose_span};
 use conclave_render::Theme;
-use conclave_render::export::{ExportContext, ImageSize};
+use conclave_render::export::{ExportContext, TimeSpan};
 use conclave_text::{format_number, t};
 use leptos::html;
 use leptos::prelude::*;
@@ -44,24 +46,26 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
     });
     let run = StoredValue::new(recording.clone());
     let suggested = choose_span(&recording, None, None).ok();
-    let range = match suggested {
+    let (from_ms, to_ms) = match suggested {
         // The first frame should already show the first caption.
         Some(chosen) if recording.scenario.is_narrated() => {
-            TimeRange::new(chosen.span.from.div_ceil(MILLISECOND), chosen.span.to / MILLISECOND)
+            (chosen.span.from.div_ceil(MILLISECOND), chosen.span.to / MILLISECOND)
         }
-        Some(chosen) => TimeRange::new(chosen.span.from / MILLISECOND, chosen.span.to / MILLISECOND),
-        None => TimeRange::new(0, now_ms(session)),
+        Some(chosen) => (chosen.span.from / MILLISECOND, chosen.span.to / MILLISECOND),
+        None => (0, now_ms(session)),
     };
+    let range = TypedRange::new("gif-range");
+    let span =
+        Memo::new(move |_| range.span().unwrap_or(TimeSpan { from: from_ms * MILLISECOND, to: to_ms * MILLISECOND }));
     let is_dark_page = untrack(|| Preferences::from_context().is_dark());
-    let theme = RwSignal::new(if is_dark_page { Theme::Dark } else { Theme::Light });
-    let image_size = RwSignal::new(ImageSize::Desktop);
-    let width = RwSignal::new(DEFAULT_GIF_WIDTH);
-    let clip = Memo::new_with_compare(move |_| Clip::plan(&recording, range.span()).map(Arc::new), |_, _| true);
+    let options = ImageOptions::new("gif-theme", if is_dark_page { Theme::Dark } else { Theme::Light });
+    let width = Choices::from_context().for_all_runs("gif-width", DEFAULT_GIF_WIDTH);
+    let clip = Memo::new_with_compare(move |_| Clip::plan(&recording, span.get()).map(Arc::new), |_, _| true);
     let first_frame = move |clip: &Clip| {
         let (styles, font) = &*assets.get()?;
         let context =
-            export_context(styles, session, &run.read_value(), theme.get(), base_url.url.get(), shows_answers);
-        let frame = clip.frames(&ExportContext { image_size: image_size.get(), ..context }).next()?;
+            export_context(styles, session, &run.read_value(), options.theme(), base_url.url.get(), shows_answers);
+        let frame = clip.frames(&ExportContext { image_size: options.size(), ..context }).next()?;
         Some(svg_data_url(&font.add_to(&frame.svg)))
     };
 
@@ -78,7 +82,7 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
         export.set(outcome);
     };
     Effect::new(move |_| {
-        let _options = (range.span(), theme.get(), image_size.get(), width.get(), base_url.url.get());
+        let _options = (span.get(), options.theme(), options.size(), width.get(), base_url.url.get());
         let was_running = export.with_untracked(|export| matches!(export, Export::Running(_)));
         end_export(if was_running { Export::Canceled } else { Export::NotStarted });
     });
@@ -96,7 +100,7 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
         else {
             return;
         };
-        let (theme, image_size, width) = (theme.get_untracked(), image_size.get_untracked(), width.get_untracked());
+        let (theme, image_size, width) = untrack(|| (options.theme(), options.size(), width.get()));
         export.set(Export::Running(0));
         encoding.start(async move {
             let (styles, font) = &*assets;
@@ -118,28 +122,18 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
     let status = Memo::new(move |_| export.with(describe_export));
     let hint = move || {
         let seconds = clip.with(|clip| clip.as_ref().ok().map(|clip| clip.playing_time().div_ceil(SECOND)))?;
-        let is_shortened = suggested.is_some_and(|chosen| chosen.is_shortened && chosen.span == range.span());
+        let is_shortened = suggested.is_some_and(|chosen| chosen.is_shortened && chosen.span == span.get());
         let note = if is_shortened { t!("share-gif-shortened") } else { "" };
         Some(format!("{} {note}", t!("share-gif-hint", seconds)))
     };
     let width_option = |count: u16| {
-        view! { <option value=count.to_string() selected=count == DEFAULT_GIF_WIDTH>{t!("share-gif-pixels", count)}</option> }
+        view! { <option value=count.to_string() selected=count == width.get_untracked()>{t!("share-gif-pixels", count)}</option> }
     };
     view! {
         <div class="share-options">
-            <RangeFields range/>
-            <label class="field">{t!("share-theme")}
-                <select class="pick" data-act="Look" on:change=move |event| theme.set(Theme::from_name(&event_target_value(&event)).unwrap_or_default())>
-                    <option value="light">{t!("share-theme-light")}</option>
-                    <option value="dark" selected=is_dark_page>{t!("share-theme-dark")}</option>
-                </select>
-            </label>
-            <label class="field">{t!("share-size")}
-                <select class="pick" data-act="Format" on:change=move |event| image_size.set(if event_target_value(&event) == "phone" { ImageSize::Phone } else { ImageSize::Desktop })>
-                    <option value="page">{t!("share-image-desktop")}</option>
-                    <option value="phone">{t!("share-image-phone")}</option>
-                </select>
-            </label>
+            <RangeFields range shown=span.into()/>
+            {options.theme_field(false, false.into())}
+            {options.size_field(false.into())}
             <label class="field">{t!("share-gif-width")}
                 <select class="pick" data-act="GifWidth" on:change=move |event| width.set(event_target_value(&event).parse().unwrap_or(DEFAULT_GIF_WIDTH))>
                     {WIDTHS.map(width_option)}
