@@ -132,10 +132,7 @@ fn render(args: &ExportArgs) -> Result<Vec<u8>, Box<dyn Error>> {
     let link = RunSource::resolve_url(args.link.as_deref().unwrap_or_else(|| link_or_warn(&source)), base);
     let theme = args.theme.or(source.view.theme).unwrap_or_default();
     let image_size = if args.phone { ImageSize::Phone } else { ImageSize::Desktop };
-    let context = ExportContext {
-        image_size,
-        ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme).with_values_of(recording)
-    };
+    let context = ExportContext { image_size, ..ExportContext::new(recording, &link, BUNDLED_STYLESHEETS, theme) };
     match format {
         Format::Svg => Ok(export_snapshot(still_player(args, &source)?.sim(), &context).into()),
         Format::Png => Ok(render_png(still_player(args, &source)?.sim(), &context, args.width)?),

@@ -165,6 +165,22 @@ fn every_built_in_scenario_exports_without_a_time_range() {
 }
 
 #[test]
+fn the_default_range_has_the_latest_failover_or_write() {
+    let file = std::env::temp_dir().join(format!("conclave-latest-{}.yaml", std::process::id()));
+    let file_name = file.to_str().expect("a path");
+    let script = "algorithm: raft\nscript:\n- {at: 1s, crash: leader}\n- {at: 8s, request: x=1}\n";
+    for (until, has_failover, has_write) in [("until: 7s", true, false), ("until: 20s", false, true), ("", true, true)]
+    {
+        fs::write(&file, format!("{script}{until}")).expect("a writable file");
+        let diagram = export(&[file_name, "--mermaid"]);
+        assert_eq!(diagram.contains("RequestVote"), has_failover, "{diagram}");
+        assert_eq!(diagram.contains("the write is committed"), has_write, "{diagram}");
+        assert!(export(&[file_name, "--animated-svg"]).contains(" crashed<"), "{until}");
+    }
+    fs::remove_file(file).expect("cleanup succeeds");
+}
+
+#[test]
 fn only_a_default_time_range_is_shortened() {
     let diagram = export(&["raft-split-vote", "--mermaid"]);
     assert!(diagram.contains("N2 becomes the leader"), "the election is still in the range: {diagram}");
@@ -204,7 +220,8 @@ fn mermaid_diagram_shows_events_and_notes_omitted_heartbeats() {
     assert!(text.contains("N5->>N3: RequestVote (term 2)"));
     assert!(text.contains("Note over N5: 1,301 ms: N5 becomes a candidate in term 2."));
     assert!(text.contains("N5--xN1: RequestVote (term 2), lost: the link is down"));
-    assert!(text.contains("8 heartbeats and heartbeat replies are not shown"));
+    assert!(text.contains("N3->>N5: AppendEntries reply (term 2, index 2)"));
+    assert!(text.contains("5 heartbeats and heartbeat replies are not shown"));
     assert_eq!(text.lines().filter(|line| line.to_lowercase().contains("heartbeat")).count(), 1, "only in that note");
     let candidate = text.find("becomes a candidate").expect("candidate");
     assert!(candidate < text.find("RequestVote").expect("request"), "the role change precedes the messages");

@@ -102,7 +102,7 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
         EventKind::Note(note) => {
             let script_text = note.script_text().and_then(|id| sim.text(id));
             let value = |key: &str| numbered_argument(process, &note.numbers(), key).or_else(|| script_text.clone());
-            let is_routine = script_text.is_none() && !is_leader(sim, process);
+            let is_routine = script_text.is_none() && !is_leaders_report(sim, event, note);
             let topic = if script_text.is_some() { Topic::Leadership } else { Topic::Clients };
             (topic, is_routine, words.sentence("report", note.id(), value))
         }
@@ -134,9 +134,20 @@ fn topic_and_text(words: &Words, sim: &dyn Simulation, event: &Event) -> (Topic,
     }
 }
 
-/// Whether `process` is currently a leader. Followers' reports only repeat the leader's, so they count as routine.
-fn is_leader(sim: &dyn Simulation, process: ProcessId) -> bool {
-    sim.node(process).is_leader()
+/// Whether a leader reports `note`. Followers' reports only repeat the leader's, so they count as routine. A commit
+/// belongs to the leader of its time, and other notes, such as those of an election, to the current one.
+fn is_leaders_report(sim: &dyn Simulation, event: &Event, note: Note) -> bool {
+    let is_commit = matches!(
+        note,
+        Note::Committed { .. } | Note::Chosen { .. } | Note::TransactionCommitted { .. } | Note::StandbyAcknowledged
+    );
+    if !is_commit || !sim.elects_leader() {
+        return sim.node(event.process).is_leader();
+    }
+    let mut tenures = sim.facts().tenures().iter().rev().filter(|tenure| tenure.process == event.process);
+    tenures
+        .find(|tenure| tenure.from <= event.at)
+        .is_some_and(|tenure| tenure.until.is_none_or(|until| event.at <= until))
 }
 
 /// Whether an action on the same process caused the event, in which case the action's line already describes it.

@@ -299,7 +299,15 @@ impl AnimationWriter {
         let (from, to) = (self.clock.from, self.clock.to);
         let mut layer = Layer::default();
         let bottom = image_size.header_height() + image_size.stage_height() + image_size.clock_height();
-        for at in clock_ticks(from, to) {
+        let mut ticks: Vec<Micros> = clock_ticks(from, to).collect();
+        // A story spends most of its playing time on short stretches of the span.
+        if let Some(frames) = self.clock.story.as_ref().map(|story| story.frames()) {
+            ticks.extend(
+                frames.iter().step_by(frames.len() / CLOCK_TICKS as usize + 1).map(|frame| frame.at.clamp(from, to)),
+            );
+            ticks.sort();
+        }
+        for at in ticks {
             layer.record(at, render_text("bold", x, bottom - 12.0, &format_ms(at)));
         }
         body.push_str("<g class=\"elapsed\">\n");

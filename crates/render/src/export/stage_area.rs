@@ -47,7 +47,7 @@ impl StageArea {
         StageArea {
             options: StageOptions {
                 layers,
-                boxes: if context.values { Boxes::ALL.and(Boxes::figure_values()) } else { Boxes::ALL },
+                boxes: Boxes::ALL,
                 prospects: context.prospects,
                 ..StageOptions::sized(width, height)
             },

@@ -34,8 +34,6 @@ pub struct ExportContext<'a> {
     pub theme: Theme,
     /// Whether to draw each node's log next to it.
     pub logs: bool,
-    /// Whether to draw the client and the values that it writes.
-    pub values: bool,
     pub prospects: Prospects,
     pub image_size: ImageSize,
     /// The stage of a scenario that has a `figure` section.
@@ -58,16 +56,10 @@ impl<'a> ExportContext<'a> {
             sheets,
             theme,
             logs: scenario.involves_logs() || recording.has_writes(),
-            values: false,
             prospects: Prospects::default(),
             image_size: ImageSize::default(),
             figure: scenario.figure.is_some().then(|| FigureStage::new(scenario)),
         }
-    }
-
-    /// This context with the client and its values, if `recording` has a write. The Play page draws those too.
-    pub fn with_values_of(self, recording: &Recording) -> Self {
-        ExportContext { values: recording.has_writes() && recording.scenario.app.is_none(), ..self }
     }
 
     /// The author's caption for the current state, if there is one.

@@ -80,6 +80,15 @@ fn a_write_shows_its_majority_when_messages_are_lost() {
 }
 
 #[test]
+fn a_commit_is_shown_at_the_leader_of_its_time() {
+    let player = play("raft", 1, "{at: 1s, request: x=1}, {at: 2s, crash: leader}", 3 * SECOND);
+    let (_, diagram) = export(&player, &[TimeSpan { from: SECOND, to: 3 * SECOND }], export_mermaid);
+    let first = player.sim().facts().tenures()[0].process;
+    let commits: Vec<&str> = diagram.lines().filter(|line| line.contains("commit index to 2")).collect();
+    assert!(commits.len() == 1 && commits[0].contains(&format!("Note over {first}:")), "{diagram}");
+}
+
+#[test]
 fn an_idle_cluster_acknowledges_nothing() {
     for (algorithm, ..) in LOGS {
         let player = play(algorithm, 1, "{at: 5s, request: x=1}", 9 * SECOND);

@@ -87,8 +87,5 @@ pub fn export_context<'a>(
         true if shows_answers => Prospects::Answered,
         true => Prospects::Asked,
     };
-    ExportContext {
-        prospects,
-        ..ExportContext::new(run, &frame.play_url(), styles.sheets(), theme).with_values_of(run)
-    }
+    ExportContext { prospects, ..ExportContext::new(run, &frame.play_url(), styles.sheets(), theme) }
 }

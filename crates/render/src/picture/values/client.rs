@@ -39,10 +39,10 @@ pub(super) fn draw(picture: &Picture, values: &Values) -> Vec<Mark> {
     marks
 }
 
-/// In a figure without a store, the author's name for the app is the client's.
+/// In a run without a store or an app, the author's name for the app is the client's.
 pub(super) fn name(picture: &Picture) -> &str {
     let own = picture.state.labels.store.as_deref();
-    own.filter(|_| picture.options.is_figure && picture.state.store.is_none()).unwrap_or(t!("values-client"))
+    own.filter(|_| picture.state.system.is_none() && picture.state.store.is_none()).unwrap_or(t!("values-client"))
 }
 
 /// The newest request, and up to `count` in all. Those that are settled make room first.
