@@ -242,7 +242,9 @@ pub fn export_sequence(recording: &Recording, span: TimeSpan, context: &ExportCo
     let diagram = SequenceDiagram::from_recording(recording, span, context)?;
     let shorten = |name: String| Font::bold(16.0).shorten_name(&name, MAX_NAME_PX);
     let names = diagram.participant_names(&recording.scenario).into_iter().map(shorten).collect();
-    let options = SequenceOptions { left_margin: 76.0, names, format_time: &format_instant, unit: " ms" };
+    // From 10 s on, the times need more room.
+    let left_margin = 76.0 + 10.0 * format_instant(span.to).len().saturating_sub("9,999".len()) as f64;
+    let options = SequenceOptions { left_margin, names, format_time: &format_instant, unit: " ms" };
     let (size, body) = add_title(render_sequence(&diagram, &options), &recording.scenario.title);
     Ok(render_document(context, size, &time_range(span.from, span.to), &diagram.description, "", &body))
 }

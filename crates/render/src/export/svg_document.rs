@@ -5,7 +5,7 @@
 use super::image_size::ImageSize;
 use crate::figure::FigureStage;
 use crate::model::{escape_xml, fmt_num, render_text, wrap_text};
-use crate::picture::Prospects;
+use crate::picture::{Font, Prospects};
 use crate::story::Story;
 use crate::stylesheet::{Stylesheets, build_stylesheet};
 use conclave_engine::playback::{CaptionTrack, Recording};
@@ -170,7 +170,8 @@ fn render_footer(info: &DocumentInfo, width: f64, height: f64, title: &str) -> S
     svg.push_str(&render_text("quiet", 16.0, y, title));
     if !info.link.is_empty() {
         // Show the URL itself if it is short enough to type from a printout.
-        let link_text = if info.link.len() <= MAX_LINK_CHARS { info.link } else { t!("picture-open-link") };
+        let fits = Font::regular(12.0).width(&format!("{title}{}", info.link)) + 64.0 <= width;
+        let link_text = if info.link.len() <= MAX_LINK_CHARS && fits { info.link } else { t!("picture-open-link") };
         let text = render_text("quiet end", width - 16.0, y, link_text);
         let _ = write!(svg, "<a href=\"{}\">{text}</a>", escape_xml(info.link));
     }
