@@ -15,6 +15,7 @@ share-base-url-local = Diese Seite ist eine lokale Datei, daher funktionieren Li
 ## Link tab
 
 share-link-hint = Der Link enthält alle deine Aktionen und öffnet den Lauf angehalten am gewählten Zeitpunkt.
+share-link-file-hint = Der Link enthält den Lauf, aber nicht den Text deiner Szenariodatei. Um ihn samt Kommentaren weiterzugeben, exportiere die Datei.
 share-link-code-hint = Der Link enthält den laufenden Code, aber keine Änderungen, die du noch nicht ausgeführt hast.
 share-start-at = Start
 share-start-now = Aktueller Zeitpunkt
@@ -33,6 +34,7 @@ share-offline-failed = Ein Teil der App konnte nicht geladen werden
 
 share-stop-at = Ende (ms)
 share-stop-invalid = Gib eine Endzeit ein, etwa 1400 oder 2.5s.
+share-stop-too-early = Die Endzeit muss nach dem Start ({ $ms } ms) liegen und fehlt deshalb im Code. Gib eine spätere Zeit ein oder wähle einen früheren Start.
 share-loop-needs-stop = Für eine Schleife brauchst du eine Endzeit.
 share-caption = Beschriftung
 share-size = Größe
@@ -72,6 +74,13 @@ share-moment = Zeitpunkt
 share-press-button = Klick auf „{ $label }“ einbeziehen
 share-moment-key = Schlüsselmoment
 share-moment-current = Aktueller Zeitpunkt
+share-moment-latest = Letzte Ereignisse
+share-moment-typed = Eigener Zeitraum
+share-moment-failover = Failover zu { $node } bei { $ms } ms
+share-moment-election = Wahl von { $node } bei { $ms } ms
+share-moment-undecided = Wahl ohne Gewinner bei { $ms } ms
+share-moment-write = Schreibzugriff „{ $value }“ bei { $ms } ms
+share-moment-store-write = Schreibzugriff von { $node } auf den Store bei { $ms } ms
 share-range = Zeitraum (ms)
 share-range-start = Startzeit in Millisekunden
 share-range-end = Endzeit in Millisekunden

@@ -15,6 +15,7 @@ share-base-url-local = This page is a local file, so its links won't work for ot
 ## Link tab
 
 share-link-hint = The link includes all your actions. The run opens at the point you choose, with playback paused.
+share-link-file-hint = The link holds the run, but not the text of your scenario file. To pass that on with its comments, export it.
 share-link-code-hint = The link contains the code that is running, without any edits that you haven't run yet.
 share-start-at = Start at
 share-start-now = Current time
@@ -33,6 +34,7 @@ share-offline-failed = Part of the app failed to load
 
 share-stop-at = Stop at (ms)
 share-stop-invalid = Enter a stop time, such as 1400 or 2.5s.
+share-stop-too-early = The stop time must be after the start ({ $ms } ms), so the code leaves it out. Enter a later time, or change "Start at".
 share-loop-needs-stop = Looping requires a stop time.
 share-caption = Caption
 share-size = Size
@@ -72,6 +74,13 @@ share-moment = Moment
 share-press-button = Include a press of “{ $label }”
 share-moment-key = Key moment
 share-moment-current = Current moment
+share-moment-latest = Latest events
+share-moment-typed = Custom range
+share-moment-failover = Failover to { $node } at { $ms } ms
+share-moment-election = Election of { $node } at { $ms } ms
+share-moment-undecided = Election without a winner at { $ms } ms
+share-moment-write = Write of “{ $value }” at { $ms } ms
+share-moment-store-write = { $node }'s write to the store at { $ms } ms
 share-range = Time range (ms)
 share-range-start = Start time in milliseconds
 share-range-end = End time in milliseconds

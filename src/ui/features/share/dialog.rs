@@ -2,10 +2,12 @@
 
 use super::authoring::load_figure_tab;
 use super::base_url::{BaseUrl, BaseUrlField};
+use super::choices::Choices;
 use super::embed_tab::EmbedTab;
 use super::image_tab::{ImageTab, has_steps};
 use super::link_tab::LinkTab;
 use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::browser::storage::{storage_key, tab_work};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
@@ -21,8 +23,9 @@ const IMAGE_TAB: usize = 3;
 pub fn ShareDialog(session: Session, shows_answers: Signal<bool>) -> impl IntoView {
     let open = Overlays::from_context().share;
     let tab = RwSignal::new(if has_steps(session) { IMAGE_TAB } else { 0 });
+    Choices::provide(session);
     let base_url = BaseUrl::new();
-    let typed_caption = RwSignal::new(String::new());
+    let typed_caption = tab_work::field(storage_key!("new-caption").into(), "");
     Effect::new(move |_| {
         // Pause, so that the user shares the moment that was on screen.
         if open.get() {
