@@ -132,6 +132,7 @@ lab-start =
 lab-stop = Stop
 lab-loading = Loading
 lab-nothing-to-run = Nothing to run
+lab-start-when-valid = Fix the setting to start
 lab-progress = Runs completed
 lab-progress-idle = No runs yet.
 lab-progress-count = { $done } of { $total }
@@ -173,6 +174,7 @@ lab-show-plot = Show the chart
 lab-show-table = Show all numbers
 lab-copy-link = Copy link
 lab-export-csv = Export CSV
+lab-export-csv-running = Stop the experiment or let it finish first
 lab-export-png = Export PNG
 lab-export-experiment = Export experiment
 lab-export-experiment-hint = Export a file that you can run with conclave-cli lab
@@ -229,6 +231,7 @@ lab-plot-over-limit = { $share } took longer than { $time }
 lab-plot-click-to-open = { $point }. Click to open run { $run } in Play.
 lab-open-run = Open run { $run } in Play
 lab-run-title = { $title } ({ $case }), run { $run }
+lab-run-measured = { $title }. The Lab counts the { $time } until a new leader is elected. The outage can last longer, until that leader can start working.
 
 ## The answer to the timeout question
 
@@ -253,6 +256,7 @@ lab-answer-none = None of these timeouts
 lab-answer-none-details = In these runs, even the longest one exceeded your limit. Use a longer timeout: at least 10 times the latency, and longer than any pause.
 lab-answer-pending = No answer yet
 lab-answer-pending-details = A rough answer appears as soon as every case has been tried.
+lab-answer-rejected = A setting is invalid. The experiment runs as soon as you correct it.
 lab-open-trade-offs = See when to use each algorithm
 lab-open-fair-comparison = See all algorithms on equal terms
 lab-bars-hint = Select a bar to watch one of its runs.
@@ -334,8 +338,10 @@ lab-verdict-unmeasured = No run reached the start of the measurement
 lab-error-not-found = Experiment not found
 lab-error-no-case = This case isn't part of the experiment.
 lab-error-timeout = Enter a timeout with its unit, from 500ms to 4s.
+lab-error-count = { $field }: must be a whole number from { $min } to { $max }
+# $example is what the user has to type, so it stays in English.
+lab-error-range = write the range as "{ $example }"
 lab-error-run-failed = A run failed: { $error }
-lab-error-not-integer = "{ $text }" isn't a whole number
 lab-error-not-json = { $field }: "{ $value }" isn't valid JSON
 lab-error-file-not-found = The file { $url } doesn't exist. Choose another experiment.
 lab-error-load-failed = Couldn't load { $url }. Check your connection and reload the page.

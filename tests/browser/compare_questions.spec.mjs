@@ -74,5 +74,7 @@ test.describe("with reduced motion, which opens on the result", () => {
     await expect(compare.answer).toContainText("You changed the faults");
     await compare.next.click();
     await expect(compare.answer).toContainText("Only Bully");
+    await page.goBack();
+    await expect(compare.right.stage.crashedNodes, "Back undoes the restart").toHaveCount(1);
   });
 });

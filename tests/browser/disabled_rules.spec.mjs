@@ -125,6 +125,12 @@ test("a search rejects an unknown goal, takes a choice of faults and can be stop
   await search.search.click();
   await search.stop.click();
   await expect(search.search).toBeVisible();
+
+  await page.reload();
+  await search.open();
+  await expect(search.faultsToggle).toHaveText("Faults to inject: custom");
+  await search.goal.selectOption("Custom goal…");
+  await expect(search.customGoal).toHaveValue("two kings");
 });
 
 test("the pseudocode and a counterexample share the side panel and clip no controls", async ({ page }) => {

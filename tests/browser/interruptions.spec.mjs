@@ -9,7 +9,7 @@ import { appStarted, openApp, waitInPage } from "./support/app.mjs";
 import { download } from "./support/files.mjs";
 import { goToRoute } from "./support/navigation.mjs";
 import { MODULE_SCRIPT, holdDownloads } from "./support/network.mjs";
-import { repoPath } from "./support/repo.mjs";
+import { readRepoFile, repoPath } from "./support/repo.mjs";
 import { expectWorkers } from "./support/resources.mjs";
 import { BUILD, expect, test } from "./support/test.mjs";
 
@@ -212,10 +212,12 @@ test("pasted logs survive a reload until they have been analyzed", async ({ page
   const logs = new LogsPage(page);
   const field = page.getByRole("textbox");
   await openApp(page, "#/logs");
-  await logs.submit("not a log");
+  await field.fill("not a log");
   await page.reload();
   await expect(field).toHaveValue("not a log");
   await logs.showExample.click();
-  await expect(logs.report).toBeVisible();
+  await logs.openOtherLogs.click();
+  await expect(field).toHaveValue("not a log");
+  await logs.paste(readRepoFile("assets/logs/example.log"));
   expect(await page.evaluate(() => sessionStorage["conclave.pasted-logs"])).toBeUndefined();
 });

@@ -100,16 +100,55 @@ test("a changed setting goes into the URL, an invalid one is reported, and both 
   const lab = await openLab(page, "figure-16-range?seeds=1..2");
   const source = page.getByText("Reference data:");
   await expect(source).toBeVisible();
+  await lab.openSettings();
   await lab.latency.fill("30 ms to 40 ms");
   await lab.latency.press("Enter");
   await expect(page).toHaveURL(/set\.wires\.latency=/);
   await expect(source, "published results are for the original network").toBeHidden();
+  await expect(page, "the runs per case stay").toHaveURL(/seeds=1\.\.2&/);
+  await lab.expectFinished(10);
+
   await lab.latency.fill("quick");
-  await lab.latency.press("Enter");
-  await expect(lab.errors).toContainText("network.latency");
+  await lab.startOrStop.dblclick();
+  const expectRejected = async () => {
+    await expect(lab.errors).toContainText("One-way latency: must be a duration");
+    await expect(lab.latency).toHaveValue("quick");
+    await expect(lab.progress).toHaveText("No runs yet.");
+    await expect(lab.recommendation).toHaveText("No answer yet");
+    await expect(lab.exportCsv).toBeDisabled();
+  };
+  await expectRejected();
+  await page.reload();
+  await lab.openSettings();
+  await lab.startOrStop.click();
+  await expectRejected();
+
   await lab.reset.click();
   await expect(page).not.toHaveURL(/set\./);
-  await expect(lab.errors).toHaveCount(0);
+  await lab.expectFinished(10);
+  await page.goBack();
+  await expect(lab.errors).toContainText("One-way latency");
+});
+
+test("typed text survives a reload, and settings survive a visit to another experiment", async ({ page }) => {
+  const lab = await openLab(page, "wide-area?seeds=1..2");
+  await lab.expectFinished(6);
+  await lab.openSettings();
+  await lab.trials.fill("3");
+  await lab.latency.fill("31ms");
+  await page.reload();
+  await lab.expectFinished(9);
+  await lab.openSettings();
+  await expect(lab.latency).toHaveValue("31ms");
+
+  await lab.picker.selectOption("own");
+  await lab.nodes.fill("99");
+  await lab.nodes.press("Enter");
+  await expect(lab.errors).toContainText("Nodes: must be a whole number");
+  await expect(lab.progress).toHaveText("No runs yet.");
+  await lab.picker.selectOption("wide-area");
+  await lab.expectFinished(9);
+  await expect(page).toHaveURL(/31ms/);
 });
 
 test("a slider changes its setting and keeps the focus", async ({ page }) => {

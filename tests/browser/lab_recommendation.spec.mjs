@@ -1,6 +1,7 @@
 // The Lab's trade-off experiment recommends an election timeout.
 import { LabPage } from "./pages/lab.mjs";
 import { openApp } from "./support/app.mjs";
+import { download } from "./support/files.mjs";
 import { checkScreens } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -17,6 +18,17 @@ test("the Lab opens on the timeout question and gives a rough answer while it ru
   const [, count] = /^Stopped after ([\d,]+ of 9,000 runs)\.$/.exec(await lab.progress.textContent());
   await expect(lab.answer).toContainText(`Rough answer after ${count}`);
   await checkScreens(page, { viewports: ["desktop", "phone"] });
+
+  await test.step("the CSV and the URL have the plotted runs and the limit", async () => {
+    const rows = (await download(lab.exportCsv)).text.trim().split("\n").length - 1;
+    expect(count).toBe(`${rows.toLocaleString("en")} of 9,000 runs`);
+    await lab.spuriousLimit.selectOption("100");
+    await expect(page).toHaveURL(/stopped=\d+&limit=100$/);
+    const shown = () => Promise.all([lab.answer.innerText(), lab.bars.allInnerTexts(), lab.progress.innerText()]);
+    const before = await shown();
+    await page.reload();
+    await expect.poll(shown, { timeout: 60_000 }).toEqual(before);
+  });
 });
 
 test("on a phone, the answer is on the first screen and the settings can be expanded", async ({ page }) => {

@@ -61,6 +61,8 @@ test("the report can be copied, survives a reload and continues in the simulator
   await logs.copyReport.click();
   await expect(logs.copyReport).toHaveText("Copied");
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain("n3 started elections in terms 4 to 7");
+  await logs.button("Share").click();
+  await expect(page.getByText("doesn't include your logs or report")).toBeVisible();
   await page.reload();
   await logs.simulate.click();
   await expect(logs.simulatedOutcomes).toContainText("With PreVote");
@@ -69,6 +71,19 @@ test("the report can be copied, survives a reload and continues in the simulator
   await expect(play.algorithmPicker).toHaveText("Raft");
   await expect(play.clusterPicker).toHaveText("3 nodes");
   await expect(page).toHaveURL(/#\/play/);
+});
+
+test("a report outlasts a dropped file that isn't a log, and can be reopened after other logs", async ({ page }) => {
+  const logs = await openLogs(page, ETCD);
+  await expect(logs.report).toBeVisible();
+  await logs.dropFiles({ "notes.txt": "the leader is gone again" });
+  await expect(page.getByRole("alert")).toContainText("No lines match");
+  await expect(logs.inputSummary).toHaveText(/^etcd/);
+  await logs.dropFiles(ZOOKEEPER);
+  await expect(logs.inputSummary).toHaveText(/^ZooKeeper/);
+  await page.reload();
+  await logs.button("Reopen previous report").click();
+  await expect(logs.inputSummary).toHaveText(/^etcd/);
 });
 
 test("events can be filtered, searched and explained", async ({ page }) => {

@@ -1,6 +1,7 @@
 // The Share dialog: links, embed codes, images and the offline file.
 import { readFileSync } from "node:fs";
 import { fitsWidth } from "./pages/files.mjs";
+import { LogsPage } from "./pages/logs.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { ShareDialog, enter } from "./pages/share.mjs";
 import { appStarted, openApp, waitInPage } from "./support/app.mjs";
@@ -235,6 +236,8 @@ test("the offline file opens from disk without a network", async ({ page, reques
 await expect(play.title).toHaveText("“lost” can't commit");
   await play.nextChangeButton.click();
   await expect.poll(() => play.time()).toBeGreaterThan(2000);
+  await new LogsPage(page).dropFiles({ "n1.log": "a line" });
+  await expect(page.getByText("This offline file doesn't include log analysis")).toBeVisible();
   await test.step("the header offers only the pages that are in the file", async () => {
     await expect(play.navigation.locator("a:visible")).toHaveText(["Play"]);
     await play.toolsButton.click();

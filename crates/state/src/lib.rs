@@ -13,6 +13,7 @@ pub mod lab;
 pub mod lesson;
 pub mod load_queue;
 pub mod open_run;
+pub mod page_link;
 mod read_lease;
 pub mod scenario_menu;
 pub mod scenario_texts;

@@ -1,4 +1,6 @@
-//! The counterexample search's progress and time limit, and the faults that it may inject.
+//! The counterexample search's progress and time limit, and its options.
+
+use serde::{Deserialize, Serialize};
 
 /// Time limit for one search. The user can extend it by the same amount.
 const SEARCH_BUDGET_MS: f64 = 60_000.0;
@@ -34,10 +36,44 @@ impl SearchProgress {
     }
 }
 
+/// What the user has chosen in the search dialog.
+#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SearchOptions {
+    /// The chosen condition in scenario file syntax, or `None` if the user types their own.
+    pub preset_goal: Option<String>,
+    /// The user's own condition, which is kept while a preset is chosen.
+    pub custom_goal: String,
+    pub faults: AllowedFaults,
+}
+
+impl SearchOptions {
+    pub fn parse(saved: &str) -> Option<SearchOptions> {
+        serde_json::from_str(saved).ok()
+    }
+
+    pub fn serialize(&self) -> String {
+        serde_json::to_string(self).expect("strings serialize")
+    }
+
+    pub fn goal(&self) -> &str {
+        self.preset_goal.as_deref().unwrap_or(&self.custom_goal)
+    }
+
+    /// Switches to the user's own condition, which starts out as a copy of the preset.
+    pub fn use_custom_goal(&mut self) {
+        if let Some(preset) = self.preset_goal.take()
+            && self.custom_goal.is_empty()
+        {
+            self.custom_goal = preset;
+        }
+    }
+}
+
 /// The groups of actions that the search may inject, initially all. A group is a comma-separated list of actions.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, PartialEq, Debug, Serialize, Deserialize)]
 pub struct AllowedFaults {
-    excluded: Vec<&'static str>,
+    excluded: Vec<String>,
 }
 
 impl AllowedFaults {
@@ -46,14 +82,14 @@ impl AllowedFaults {
     }
 
     pub fn allows(&self, group: &str) -> bool {
-        !self.excluded.contains(&group)
+        !self.excluded.iter().any(|other| other == group)
     }
 
-    pub fn toggle(&mut self, group: &'static str) {
+    pub fn toggle(&mut self, group: &str) {
         if self.allows(group) {
-            self.excluded.push(group);
+            self.excluded.push(group.into());
         } else {
-            self.excluded.retain(|&other| other != group);
+            self.excluded.retain(|other| other != group);
         }
     }
 

@@ -13,6 +13,8 @@ export class LabPage {
     this.errors = this.settings.getByRole("alert").getByRole("listitem");
     this.reset = this.button("Reset to original settings");
     this.latency = this.settings.getByRole("textbox", { name: "One-way latency" });
+    this.picker = this.settings.getByRole("combobox", { name: "Experiment" });
+    this.nodes = this.settings.getByRole("spinbutton", { name: "Nodes" });
     this.compareWith = this.settings.getByRole("combobox", { name: "Compare with" });
     this.parameter = this.settings.getByRole("combobox", { name: "Parameter to vary" });
 
@@ -39,8 +41,12 @@ export class LabPage {
     return this.settings.getByRole("slider", { name });
   }
 
-  async run(trials) {
+  async openSettings() {
     if (await this.trials.isHidden()) await this.settingsToggle.click();
+  }
+
+  async run(trials) {
+    await this.openSettings();
     await this.trials.fill(String(trials));
     await this.startOrStop.click();
   }

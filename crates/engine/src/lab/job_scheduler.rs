@@ -5,6 +5,9 @@
 const JOB_MS: (f64, f64) = (40.0, 250.0);
 /// Trials per batch sent to a worker, until the time per trial is known for that configuration.
 const INITIAL_JOB_SIZE: u64 = 5;
+/// A job takes its configuration ahead of the others by at most this many trials, or else by a quarter of its trials so
+/// far. Stopping discards that lead.
+const MIN_LEAD: u64 = 20;
 /// Minimum time between redraws of the plot, at the start of an experiment and at most. A redraw takes a core away from
 /// the workers, and the plot changes less the longer the experiment has run.
 const REDRAW_INTERVAL_MS: (f64, f64) = (180.0, 1_000.0);
@@ -73,7 +76,8 @@ impl JobScheduler {
             cost_ms if cost_ms > 0.0 => (self.interval(JOB_MS) / cost_ms) as u64,
             _ => INITIAL_JOB_SIZE,
         };
-        let count = size.clamp(1, 5_000).min(remaining);
+        let max_lead = if self.dispatched.len() > 1 { MIN_LEAD.max(dispatched / 4) } else { u64::MAX };
+        let count = size.clamp(1, 5_000).min(max_lead).min(remaining);
         self.dispatched[case] += count;
         Some(Job { case, first_seed: self.first_seed + dispatched, count: count as u32 })
     }

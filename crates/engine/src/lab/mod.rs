@@ -15,6 +15,7 @@ mod summary;
 mod timing_check;
 pub mod trade_off;
 mod trial;
+mod watched_trial;
 
 pub use batch::{run_case, run_seeds};
 pub use display_config::{AdjustableSetting, DisplayConfig, Plot, Reference, ReferencePoints};
@@ -26,4 +27,5 @@ pub use placement::{RegionLoss, RoundTrip, commit_round_trip, region_loss, survi
 pub use samples::Samples;
 pub use summary::{QUANTILES, Summary, sorted_values};
 pub use timing_check::{Timing, TimingProblem};
-pub use trial::{RunningTrial, TrialRunner};
+pub use trial::{RunningTrial, TrialResult, TrialRunner};
+pub use watched_trial::WatchedTrial;

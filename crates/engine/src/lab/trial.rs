@@ -92,8 +92,8 @@ pub struct RunningTrial {
 }
 
 /// The simulation's running totals, such as messages sent. Metrics are differences between two such snapshots.
-#[derive(Clone, Copy, Default)]
-struct Counters {
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) struct Counters {
     at: Micros,
     tenures: usize,
     term: u64,
@@ -252,7 +252,7 @@ impl TrialResult {
 }
 
 impl Counters {
-    fn capture(sim: &dyn Simulation, plan: &MeasurementPlan) -> Counters {
+    pub(super) fn capture(sim: &dyn Simulation, plan: &MeasurementPlan) -> Counters {
         let counted = (0..sim.message_kinds().len() as u8).filter(|&kind| plan.kind_mask >> kind.min(63) & 1 == 1);
         Counters {
             at: sim.now(),

@@ -45,7 +45,7 @@ pub fn expect_range(input: &Located<'_>, errors: &mut ErrorList) -> Option<(Micr
 }
 
 /// Parses unsupported range spellings so that an error can suggest a fix: `10ms-20ms`, `10 to 20 ms`, `10..20`.
-fn parse_range_leniently(text: &str) -> Option<(String, String)> {
+pub fn parse_range_leniently(text: &str) -> Option<(String, String)> {
     let halves =
         ["..", "-", "–", "—", "~", " to ", ", ", ";", "/"].iter().find_map(|separator| text.split_once(separator))?;
     let (low, high) = (halves.0.trim(), halves.1.trim_matches([' ', '.', '=']));

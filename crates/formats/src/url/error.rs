@@ -50,7 +50,7 @@ impl RouteError {
     }
 
     /// Whether the error changes which run opens, not just how it is displayed.
-    pub(crate) fn affects_run(&self) -> bool {
+    pub fn affects_run(&self) -> bool {
         match self {
             Self::InvalidParameter { key, .. } => {
                 !matches!(key.as_str(), "theme" | "lang" | "speed" | "controls" | "show")

@@ -5,7 +5,7 @@ use crate::document::RetiredNames;
 use crate::document::{CustomExperiment, aliases};
 use crate::syntax::parser::{Json, Member, Value};
 use crate::syntax::to_json_line;
-use crate::syntax::url_tokenizer::{Url, percent_encode};
+use crate::syntax::url_tokenizer::{Parameter, Url, percent_encode};
 
 /// The id of the custom lab experiment, which the user configures in a form instead of an experiment file.
 pub const CUSTOM_EXPERIMENT_ID: &str = "own";
@@ -15,12 +15,19 @@ const DEFAULT_EXPERIMENT_ID: &str = "trade-off";
 const IMPLIED_EXPERIMENT_ID: &str = "figure-16";
 /// Maximum number of seeds for a lab experiment in the web app. More would keep a browser busy for hours.
 pub const MAX_WEB_TRIALS: u64 = 200_000;
+/// The limits on spurious elections per hour that the user can choose from.
+pub const SPURIOUS_LIMITS: [u32; 5] = [1, 5, 10, 50, 100];
+const DEFAULT_SPURIOUS_LIMIT: u32 = 5;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LabRoute {
     pub experiment: String,
     /// The first and last seed. If they are given, the experiment starts immediately.
     pub seeds: Option<(u64, u64)>,
+    /// The number of seeds that every case had finished when the user stopped the experiment.
+    pub stopped: Option<u64>,
+    /// The acceptable number of spurious elections per hour, which the trade-off plot recommends a timeout for.
+    pub spurious_limit: u32,
     /// Overrides for the experiment file, as pairs of a field path and a JSON value.
     pub overrides: Vec<(String, String)>,
     pub custom: CustomExperiment,
@@ -36,6 +43,19 @@ pub struct TrialId {
 }
 
 impl LabRoute {
+    /// The route of an experiment with its original settings.
+    pub fn new(experiment: &str) -> LabRoute {
+        LabRoute {
+            experiment: experiment.into(),
+            seeds: None,
+            stopped: None,
+            spurious_limit: DEFAULT_SPURIOUS_LIMIT,
+            overrides: Vec::new(),
+            custom: CustomExperiment::default(),
+            show_table: false,
+        }
+    }
+
     pub(super) fn parse(url: &Url, errors: &mut Vec<RouteError>) -> LabRoute {
         LabRoute::parse_with_id(url.path.get(1).map_or("", String::as_str), url, errors)
     }
@@ -58,27 +78,11 @@ impl LabRoute {
             "" => DEFAULT_EXPERIMENT_ID,
             id => id,
         };
-        let mut route = LabRoute {
-            experiment: id.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').take(40).collect(),
-            seeds: None,
-            overrides: Vec::new(),
-            custom: CustomExperiment::default(),
-            show_table: false,
-        };
+        let id: String = id.chars().filter(|c| c.is_ascii_alphanumeric() || *c == '-').take(40).collect();
+        let mut route = LabRoute::new(&id);
         for parameter in &url.parameters {
-            match parameter.key.as_str() {
-                "seeds" => {
-                    let value = parameter.trimmed_value();
-                    route.seeds = parse_seed_range(&value);
-                    if route.seeds.is_none() {
-                        errors.push(RouteError::InvalidSeedRange(truncate_value(&value)));
-                    }
-                }
-                "table" => route.show_table = parameter.trimmed_value() == "1",
-                key => match key.strip_prefix("set.") {
-                    Some(path) => route.overrides.push((path.into(), parameter.value())),
-                    None => route.custom.apply_parameter(key, &parameter.value()),
-                },
+            if let Err(error) = route.apply_parameter(parameter) {
+                errors.push(error);
             }
         }
         let mut retired = RetiredNames::default();
@@ -92,10 +96,44 @@ impl LabRoute {
         route
     }
 
+    fn apply_parameter(&mut self, parameter: &Parameter) -> Result<(), RouteError> {
+        let key = parameter.key.as_str();
+        if let Some(path) = key.strip_prefix("set.") {
+            self.overrides.push((path.into(), parameter.value()));
+            return Ok(());
+        }
+        let value = parameter.trimmed_value();
+        let invalid = |fallback: &str| RouteError::invalid_parameter(key, &value, fallback);
+        match key {
+            "seeds" => {
+                let seeds = parse_seed_range(&value);
+                self.seeds = Some(seeds.ok_or_else(|| RouteError::InvalidSeedRange(truncate_value(&value)))?);
+            }
+            "stopped" => self.stopped = Some(value.parse().map_err(|_| invalid("0"))?),
+            "limit" => {
+                let limit = value.parse().ok().filter(|limit| SPURIOUS_LIMITS.contains(limit));
+                self.spurious_limit = limit.ok_or_else(|| invalid(&DEFAULT_SPURIOUS_LIMIT.to_string()))?;
+            }
+            "table" => self.show_table = value == "1",
+            _ if self.experiment != CUSTOM_EXPERIMENT_ID => {}
+            // A bound is typed freely, and may end in punctuation such as a percent sign.
+            "from" | "to" => _ = self.custom.apply_parameter(key, &parameter.value()),
+            _ if self.custom.apply_parameter(key, &value) => {}
+            _ => return Err(invalid(&self.custom.parameter(key))),
+        }
+        Ok(())
+    }
+
     pub(super) fn to_query(&self) -> String {
         let mut pairs = Vec::new();
         if let Some((first, last)) = self.seeds {
             pairs.push(format!("seeds={first}..{last}"));
+        }
+        if let Some(stopped) = self.stopped {
+            pairs.push(format!("stopped={stopped}"));
+        }
+        if self.spurious_limit != DEFAULT_SPURIOUS_LIMIT {
+            pairs.push(format!("limit={}", self.spurious_limit));
         }
         if self.show_table {
             pairs.push("table=1".into());
@@ -128,14 +166,22 @@ impl LabRoute {
             return None;
         }
         let overrides = changed_fields(&builtin.member("base")?.json, &json.member("base")?.json);
-        let custom = CustomExperiment::default();
-        Some(LabRoute { experiment: id.into(), seeds: None, overrides, custom, show_table: false })
+        Some(LabRoute { overrides, ..LabRoute::new(id) })
+    }
+
+    /// The JSON value that the URL gives the setting at `path`.
+    pub fn override_of(&self, path: &str) -> Option<&str> {
+        self.overrides.iter().rfind(|(known, _)| is_same_path(known, path)).map(|(_, value)| value.as_str())
     }
 
     pub fn set_override(&mut self, path: &str, value: Option<String>) {
-        self.overrides.retain(|(known, _)| known != path);
+        self.overrides.retain(|(known, _)| !is_same_path(known, path));
         self.overrides.extend(value.map(|value| (path.into(), value)));
     }
+}
+
+fn is_same_path(one: &str, other: &str) -> bool {
+    aliases::original_path(one) == aliases::original_path(other)
 }
 
 /// The fields whose values differ between two objects, each with its value in `new` as JSON. A missing field is null.

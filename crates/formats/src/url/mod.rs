@@ -13,7 +13,7 @@ mod view_options;
 pub use crate::syntax::url_tokenizer::{Url, is_invisible, percent_encode};
 pub use compare::Comparison;
 pub use error::RouteError;
-pub use lab::{CUSTOM_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, TrialId};
+pub use lab::{CUSTOM_EXPERIMENT_ID, LabRoute, MAX_WEB_TRIALS, SPURIOUS_LIMITS, TrialId};
 pub use learn::LearnPage;
 pub use run_parameters::{RunSpec, fits_short_url, short_url};
 pub use safe_link::safe_link;

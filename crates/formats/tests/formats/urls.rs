@@ -8,8 +8,8 @@ use conclave_engine::sim::{FencingMode, Job, SECOND};
 use conclave_formats::Setup;
 use conclave_formats::link::{LinkError, ShareLink};
 use conclave_formats::url::{
-    AppRoute, Comparison, Controls, LabRoute, LearnPage, Page, RouteError, RunSpec, SharedTab, TrialId, Url,
-    ViewOptions,
+    AppRoute, Comparison, Controls, LabRoute, LearnPage, Page, RouteError, RunSpec, SPURIOUS_LIMITS, SharedTab,
+    TrialId, Url, ViewOptions,
 };
 use conclave_render::Theme;
 use proptest::prelude::*;
@@ -283,12 +283,14 @@ fn any_page() -> impl Strategy<Value = Page> {
         let seeds =
             prop::option::of((0..1_000_000u64, 0..200_000u64).prop_map(|(first, extra)| (first, first + extra)));
         let overrides = prop::collection::vec(("[a-z]{1,8}[.][a-z_]{1,8}", any::<String>()), 0..3);
-        ("[a-z][a-z0-9-]{0,20}", seeds, overrides, any::<bool>()).prop_map(|(experiment, seeds, overrides, table)| {
-            LabRoute { experiment, seeds, overrides, custom: Default::default(), show_table: table }
+        let answer = (prop::option::of(any::<u64>()), prop::sample::select(&SPURIOUS_LIMITS[..]), any::<bool>());
+        ("[a-z][a-z0-9-]{0,20}", seeds, overrides, answer).prop_map(|(id, seeds, overrides, answer)| {
+            let (stopped, spurious_limit, show_table) = answer;
+            LabRoute { seeds, stopped, spurious_limit, overrides, show_table, ..LabRoute::new(&id) }
         })
     };
     let trial = (lab(), 0..99usize, any::<u64>()).prop_map(|(lab, case, seed)| {
-        let lab = LabRoute { seeds: None, show_table: false, ..lab };
+        let lab = LabRoute { overrides: lab.overrides, ..LabRoute::new(&lab.experiment) };
         RunSpec::Trial(Setup::default_for(Algorithm::by_id("raft").expect("raft")), lab, TrialId { case, seed })
     });
     let learn_page = prop_oneof![

@@ -84,13 +84,7 @@ impl ObservedRun {
                 }
                 None => experiment.reset_range(),
             }
-            let route = LabRoute {
-                experiment: CUSTOM_EXPERIMENT_ID.into(),
-                seeds: Some((1, 1000)),
-                overrides: Vec::new(),
-                custom: experiment,
-                show_table: false,
-            };
+            let route = LabRoute { seeds: Some((1, 1000)), custom: experiment, ..LabRoute::new(CUSTOM_EXPERIMENT_ID) };
             AppRoute::new(Page::Lab(route)).to_string()
         };
         let pre_vote = profile.pre_vote_setting.map(|name| {

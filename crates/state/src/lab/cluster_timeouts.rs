@@ -23,8 +23,7 @@ pub fn url(cluster: &Scenario) -> String {
         let fields = members.into_iter().filter(|member| member.name != "seed");
         overrides.extend(fields.map(|member| (member.name, to_json_line(&member.json))));
     }
-    let route =
-        LabRoute { experiment: ID.into(), seeds: None, overrides, custom: Default::default(), show_table: false };
+    let route = LabRoute { overrides, ..LabRoute::new(ID) };
     AppRoute::new(Page::Lab(route)).to_string()
 }
 

@@ -1,33 +1,22 @@
 //! Caches the results of recent experiments, so that switching back doesn't rerun them.
 
-use super::case_results::CaseResults;
-use conclave_engine::lab::job_scheduler::Progress;
-
-pub struct CachedResults {
-    /// The cache key: the serialized experiment, including any changed settings.
-    pub document: String,
-    pub results: Vec<CaseResults>,
-    pub progress: Progress,
-    pub first_seed: u64,
-    pub trials: u64,
-    /// The seed range to put in the URL for these results. `None` if they come from the short automatic preview.
-    pub seeds: Option<(u64, u64)>,
-}
+use super::experiment_run::{ExperimentRun, RunPlan};
 
 const MAX_ENTRIES: usize = 8;
 
+/// Runs by their document: the serialized experiment, including any changed settings.
 #[derive(Default)]
-pub struct ResultCache(Vec<CachedResults>);
+pub struct ResultCache(Vec<(String, ExperimentRun)>);
 
 impl ResultCache {
-    pub fn insert(&mut self, entry: CachedResults) {
-        self.0.retain(|other| other.document != entry.document);
-        self.0.push(entry);
+    pub fn insert(&mut self, document: String, run: ExperimentRun) {
+        self.0.retain(|(other, _)| *other != document);
+        self.0.push((document, run));
         self.0.drain(..self.0.len().saturating_sub(MAX_ENTRIES));
     }
 
-    pub fn take(&mut self, document: &str) -> Option<CachedResults> {
-        let index = self.0.iter().position(|entry| entry.document == document)?;
-        Some(self.0.remove(index))
+    pub fn take(&mut self, document: &str, plan: RunPlan) -> Option<ExperimentRun> {
+        let index = self.0.iter().position(|(other, run)| other == document && run.plan() == plan)?;
+        Some(self.0.remove(index).1)
     }
 }

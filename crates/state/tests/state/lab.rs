@@ -1,9 +1,7 @@
 //! The Lab's results, form values and plot labels.
 
-use conclave_engine::lab::job_scheduler::Progress;
 use conclave_state::lab::case_results::CaseResults;
 use conclave_state::lab::label_placement::LabelPlacer;
-use conclave_state::lab::result_cache::{CachedResults, ResultCache};
 use conclave_state::lab::setting_values::input_to_json;
 use conclave_state::lab::slider_value::{MAX_POSITION, SliderValue};
 
@@ -15,17 +13,6 @@ fn results_do_not_depend_on_arrival_order_and_end_at_a_gap() {
     results.append(1, 2, &[10, 9]);
     assert_eq!(results.consecutive_rows(1).collect::<Vec<_>>(), [[10, 9], [20, 7], [30, 8]]);
     assert_eq!(results.find_seed(1, 7), Some(2));
-}
-
-#[test]
-fn the_cache_keeps_the_latest_results_of_eight_experiments() {
-    let mut cache = ResultCache::default();
-    for (name, trials) in "abcdefghai".chars().zip(1..) {
-        let (document, progress) = (name.to_string(), Progress::default());
-        cache.insert(CachedResults { document, results: Vec::new(), progress, first_seed: 1, trials, seeds: None });
-    }
-    let trials = ["a", "a", "b", "c"].map(|document| cache.take(document).map(|cached| cached.trials));
-    assert_eq!(trials, [Some(9), None, None, Some(3)]);
 }
 
 #[test]
@@ -48,8 +35,11 @@ fn a_thumb_pushes_the_other_along() {
 
 #[test]
 fn input_becomes_a_number_a_string_or_a_range() {
-    let json = ["5", "5ms", "1ms to 3ms", "1ms–3ms"].map(|text| input_to_json(text).replace(' ', ""));
-    assert_eq!(json, ["5", r#""5ms""#, r#"["1ms","3ms"]"#, r#"["1ms","3ms"]"#]);
+    let inputs = ["5", "5ms", r#""5ms""#, "1ms to 3ms", "1ms–3ms", r#"["1ms", "3ms"]"#];
+    let json = inputs.map(|text| input_to_json(text).expect("a value").replace(' ', ""));
+    let range = r#"["1ms","3ms"]"#;
+    assert_eq!(json, ["5", r#""5ms""#, r#""5ms""#, range, range, range]);
+    assert_eq!(input_to_json(" "), None);
 }
 
 #[test]

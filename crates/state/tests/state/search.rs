@@ -1,6 +1,6 @@
 //! The counterexample search's time limit and allowed faults.
 
-use conclave_state::search::{AllowedFaults, SearchProgress};
+use conclave_state::search::{AllowedFaults, SearchOptions, SearchProgress};
 
 #[test]
 fn resuming_adds_a_minute_and_ignores_the_pause() {
@@ -24,4 +24,18 @@ fn restricting_faults_always_allows_requests() {
         faults.toggle(groups[group]);
         assert_eq!(faults.to_list(&groups), expected);
     }
+}
+
+#[test]
+fn a_custom_goal_outlasts_a_preset_and_a_reload() {
+    let mut options = SearchOptions { preset_goal: Some("violation".into()), ..SearchOptions::default() };
+    options.use_custom_goal();
+    assert_eq!(options.goal(), "violation");
+    options.custom_goal = "leaderless for 9s".into();
+    options.preset_goal = Some("lost write".into());
+    options.faults.toggle("drift");
+    let mut restored = SearchOptions::parse(&options.serialize()).expect("saved options");
+    assert_eq!(restored, options);
+    restored.use_custom_goal();
+    assert_eq!(restored.goal(), "leaderless for 9s");
 }

@@ -4,6 +4,7 @@ use super::dialog_state::SearchDialogState;
 use super::state::{SearchPhase, SearchState};
 use crate::ui::session::Session;
 use crate::ui::widgets::dialog::Dialog;
+use conclave_state::search::SearchOptions;
 use conclave_text::messages::search;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -27,7 +28,7 @@ pub fn SearchDialog(session: Session, dialog: SearchDialogState) -> impl IntoVie
 #[component]
 fn SearchDialogBody(session: Session, dialog: SearchDialogState, search: SearchState) -> impl IntoView {
     if dialog.take_auto_start() {
-        search.set_goal(search::goals()[0].0.into());
+        search.change_options(|options| options.preset_goal = Some(search::goals()[0].0.into()));
         search.start();
     }
     let cluster = session.setup().with_untracked(|setup| {
@@ -46,17 +47,14 @@ fn SearchDialogBody(session: Session, dialog: SearchDialogState, search: SearchS
 
 #[component]
 fn SearchForm(search: SearchState, phase: SearchPhase) -> impl IntoView {
-    // The goal is custom if it matches none of the presets.
-    let is_custom = RwSignal::new(search::goals().iter().all(|(goal, _)| *goal != search.goal_untracked()));
-    let on_goal_change = move |event| {
-        let goal = event_target_value(&event);
-        is_custom.set(goal.is_empty());
-        if !goal.is_empty() {
-            search.set_goal(goal);
-        }
+    let preset_goal = untrack(|| search.options().preset_goal);
+    let is_custom = Memo::new(move |_| search.options().preset_goal.is_none());
+    let on_goal_change = move |event| match event_target_value(&event) {
+        goal if goal.is_empty() => search.change_options(SearchOptions::use_custom_goal),
+        goal => search.change_options(|options| options.preset_goal = Some(goal)),
     };
     let render_option = |&(goal, label): &(&'static str, &'static str)| {
-        view! { <option value=goal selected=search.goal_untracked() == goal>{label}</option> }
+        view! { <option value=goal selected={preset_goal.as_deref() == Some(goal)}>{label}</option> }
     };
     let status = match &phase {
         SearchPhase::NotFound => search::search_not_found(untrack(|| search.progress())),
@@ -76,8 +74,8 @@ fn SearchForm(search: SearchState, phase: SearchPhase) -> impl IntoView {
         {move || is_custom.get().then(|| view! {
             <label class="search-field">
                 <span>{t!("search-goal-custom-hint")}</span>
-                <input class="pick" data-act="OwnGoal" prop:value=search.goal_untracked()
-                    on:change=move |event| search.set_goal(event_target_value(&event))/>
+                <input class="pick" data-act="OwnGoal" prop:value=untrack(|| search.options().custom_goal)
+                    on:input=move |event| search.change_options(|options| options.custom_goal = event_target_value(&event))/>
             </label>
         })}
         <FaultPicker search/>
@@ -97,8 +95,8 @@ fn FaultPicker(search: SearchState) -> impl IntoView {
                 <input
                     type="checkbox"
                     role="switch"
-                    prop:checked=move || search.faults().allows(actions)
-                    on:change=move |_| search.toggle_faults(actions)
+                    prop:checked=move || search.options().faults.allows(actions)
+                    on:change=move |_| search.change_options(|options| options.faults.toggle(actions))
                 />
                 {name}
             </label>
@@ -107,7 +105,7 @@ fn FaultPicker(search: SearchState) -> impl IntoView {
     view! {
         <details class="search-faults">
             <summary>
-                {move || if search.faults().allows_all() { t!("search-faults-all") } else { t!("search-faults-some") }}
+                {move || if search.options().faults.allows_all() { t!("search-faults-all") } else { t!("search-faults-some") }}
             </summary>
             {search::fault_groups().iter().map(render_row).collect_view()}
         </details>

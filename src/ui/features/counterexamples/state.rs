@@ -3,15 +3,18 @@
 use super::dialog_state::SearchDialogState;
 use super::saved_result::open_result;
 use super::worker::FOUND_SENTINEL;
+use crate::ui::browser::storage::{Area, storage_key};
 use crate::ui::browser::workers::pool::{self, WorkerEvent, WorkerPool};
 use crate::ui::browser::workers::task::TaskKind;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_formats::document::{format_scenario_json, parse_search_goal, why_unreachable};
-use conclave_state::search::{AllowedFaults, SearchProgress};
+use conclave_state::search::{SearchOptions, SearchProgress};
 use conclave_text::messages::search;
 use conclave_text::t;
 use leptos::prelude::*;
+
+const OPTIONS_KEY: &str = storage_key!("search-options");
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SearchPhase {
@@ -39,9 +42,7 @@ pub struct SearchState {
     dialog: SearchDialogState,
     phase: RwSignal<SearchPhase>,
     progress: RwSignal<SearchProgress>,
-    /// The condition to search for, in scenario file syntax.
-    goal: RwSignal<String>,
-    faults: RwSignal<AllowedFaults>,
+    options: RwSignal<SearchOptions>,
     pool: WorkerPool<()>,
     task: StoredValue<SearchTask>,
     next_round: StoredValue<u64>,
@@ -49,13 +50,14 @@ pub struct SearchState {
 
 impl SearchState {
     pub fn new(session: Session, dialog: SearchDialogState) -> SearchState {
+        let saved = Area::Session.get(OPTIONS_KEY).and_then(|saved| SearchOptions::parse(&saved));
+        let default = || SearchOptions { preset_goal: Some(search::goals()[0].0.into()), ..SearchOptions::default() };
         SearchState {
             session,
             dialog,
             phase: RwSignal::new(SearchPhase::Idle),
             progress: RwSignal::default(),
-            goal: RwSignal::new(search::goals()[0].0.to_owned()),
-            faults: RwSignal::default(),
+            options: RwSignal::new(saved.unwrap_or_else(default)),
             pool: WorkerPool::default(),
             task: StoredValue::new(SearchTask::default()),
             next_round: StoredValue::new(0),
@@ -71,31 +73,26 @@ impl SearchState {
         self.progress.get().totals()
     }
 
-    pub fn goal_untracked(self) -> String {
-        self.goal.get_untracked()
+    pub fn options(self) -> SearchOptions {
+        self.options.get()
     }
 
-    pub fn faults(self) -> AllowedFaults {
-        self.faults.get()
-    }
-
-    pub fn set_goal(self, goal: String) {
-        self.goal.set(goal);
-    }
-
-    pub fn toggle_faults(self, group: &'static str) {
-        self.faults.update(|faults| faults.toggle(group));
+    /// Changes the options, and keeps them for as long as the tab is open.
+    pub fn change_options(self, change: impl FnOnce(&mut SearchOptions)) {
+        self.options.update(change);
+        Area::Session.set(OPTIONS_KEY, &self.options.read_untracked().serialize());
     }
 
     /// Starts searching for the selected goal, using the cluster's current settings.
     pub fn start(self) {
-        let goal = self.goal.get_untracked();
+        let options = self.options.get_untracked();
+        let goal = options.goal().to_owned();
         let unreachable = parse_search_goal(&goal).map(|goal| why_unreachable(goal, &self.session.words()));
         if let Some(error) = unreachable.unwrap_or_else(|error| Some(error.to_string())) {
             return self.phase.set(SearchPhase::Failed(error));
         }
         let document = format_scenario_json(&Recording::new(self.session.recording().tuned_scenario()));
-        let faults = self.faults.read_untracked().to_list(&search::fault_groups().map(|(_, group)| group));
+        let faults = options.faults.to_list(&search::fault_groups().map(|(_, group)| group));
         self.task.set_value(SearchTask { document, goal, faults });
         self.next_round.set_value(0);
         self.progress.set(SearchProgress::default());

@@ -13,6 +13,7 @@ use crate::ui::widgets::menu::{ButtonMenu, dialog_item, item};
 use crate::ui::widgets::menu_button::Menu;
 use conclave_formats::Setup;
 use conclave_formats::url::PageKind;
+use conclave_state::page_link::{Omission, omission};
 use conclave_state::teaching_tool::TeachingTool;
 use conclave_text::t;
 use leptos::prelude::window;
@@ -122,8 +123,14 @@ fn main_items(session: Option<Session>, lesson: Option<LessonMoment>) -> Vec<Any
 /// Copies the page's URL, and reports the outcome in `notice`.
 pub fn copy_page_link(notice: RwSignal<Option<String>>) {
     let url = window().location().href().unwrap_or_default();
+    let copied = match omission(&history::hash()) {
+        None => t!("url-page-copied"),
+        Some(Omission::Report) => t!("url-page-copied-without-report"),
+        Some(Omission::Scenes) => t!("url-page-copied-without-scenes"),
+        Some(Omission::Work) => t!("url-page-copied-without-work"),
+    };
     spawn(async move {
-        let text = if write_clipboard(&url).await.is_ok() { t!("url-page-copied") } else { t!("url-copy-blocked") };
+        let text = if write_clipboard(&url).await.is_ok() { copied } else { t!("url-copy-blocked") };
         notice.set(Some(text.into()));
     });
 }
@@ -137,6 +144,7 @@ fn switch_to(language: &Language, played: Option<Session>) {
 /// Compare's first question.
 const COMPARE_URL: &str = "#/compare/raft+bully/followers-cut";
 pub const SCORECARD_URL: &str = "#/learn/interview/mock/fail-over?part=scorecard";
+pub const TIMEOUT_CHART_URL: &str = "#/lab/trade-off";
 pub const LAB_URL: &str = "#/lab/safety";
 /// The cheat sheet's table of trade-offs.
 pub const TRADE_OFFS_URL: &str = "#/learn/sheet?find=trade-off-table";

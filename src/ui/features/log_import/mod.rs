@@ -1,7 +1,7 @@
 //! Recognizes, reads and parses log files, which the user can drop on any page.
 
 pub mod folders;
-mod handover;
+pub mod handover;
 pub mod log_detection;
 pub mod reading;
 pub mod saved_trace;

@@ -3,6 +3,7 @@
 use super::session_pair::SessionPair;
 use crate::ui::features::faults::fault_bar::has_cut_link;
 use crate::ui::features::faults::more_menu::diagram_item;
+use crate::ui::features::header::menus::TIMEOUT_CHART_URL;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;
 use crate::ui::widgets::action_bar::{ActionBar, BarButton, ButtonState};
@@ -109,6 +110,11 @@ pub fn fault_items(pair: SessionPair) -> Vec<AnyView> {
     menu_items(pair, &actions)
 }
 
+/// Compare has no timeout control, so its menus point to the Lab.
+pub fn timeout_chart_item() -> impl IntoView {
+    view! { <a class="menu-item" href=TIMEOUT_CHART_URL>{t!("compare-more-timeouts")}</a> }
+}
+
 #[component]
 pub fn CompareActionBar(pair: SessionPair) -> impl IntoView {
     // A button offers `reverse` instead of `fault` while there is something to reverse.
@@ -119,7 +125,7 @@ pub fn CompareActionBar(pair: SessionPair) -> impl IntoView {
     };
     let more_items = move || {
         let actions = [Action::Restart, Action::Pause, Action::Isolate, Action::CrashCandidate];
-        (menu_items(pair, &actions), diagram_item(Overlays::from_context()))
+        (menu_items(pair, &actions), diagram_item(Overlays::from_context()), timeout_chart_item())
     };
     view! {
         <ActionBar label=t!("compare-faults")>

@@ -1,6 +1,6 @@
 //! The "What if" tabs, and the menu with the other faults.
 
-use super::actions::fault_items;
+use super::actions::{fault_items, timeout_chart_item};
 use super::session_pair::SessionPair;
 use crate::ui::features::header::menus::TRADE_OFFS_URL;
 use crate::ui::widgets::menu::{ButtonMenu, item, section};
@@ -59,6 +59,7 @@ pub fn OtherFaults(pair: SessionPair) -> impl IntoView {
             {other_question()}
             {item(t!("compare-more-own"), None, leave_questions)}
             <a class="menu-item" href=TRADE_OFFS_URL>{t!("compare-more-table")}</a>
+            {timeout_chart_item()}
             {section(t!("compare-faults"), fault_items(pair))}
         </ButtonMenu>
     }

@@ -201,10 +201,18 @@ impl SessionPair {
         self.restart(Comparison { sides: [0, 1].map(|side| (comparison.sides[side].0, fencing[side])), ..comparison });
     }
 
-    /// Restarts both runs with a new comparison.
+    /// Restarts both runs with a new comparison. If that discards faults of the user's or a link's, Back restores them.
     fn restart(&self, comparison: Comparison) {
         let comparison = Comparison { is_synchronized: true, ..comparison };
-        history::replace(&AppRoute::new(Page::Compare(comparison, None)).to_string());
+        let fragment = AppRoute::new(Page::Compare(comparison, None)).to_string();
+        let has_actions = self.sides.iter().any(|side| side.action_count() > 0);
+        if has_actions || self.comparison.get_untracked().schedule.is_none() {
+            history::replace(&self.url_fragment());
+            history::push(&fragment);
+            self.sides[0].show_notice(t!("compare-restarted").into());
+        } else {
+            history::replace(&fragment);
+        }
         self.comparison.set(comparison);
         for (side, setup) in comparison.setups().into_iter().enumerate() {
             self.sides[side].start_run(setup);

@@ -1,7 +1,7 @@
 //! The answer at the top of the Lab page.
 
 use super::recommendation::{SpuriousLimit, TradeOff};
-use super::state::LabState;
+use super::state::{LabState, Status};
 use crate::ui::features::header::menus::{LAB_URL, TRADE_OFFS_URL};
 use conclave_engine::lab::Plot;
 use conclave_engine::lab::job_scheduler::{Phase, Progress};
@@ -25,7 +25,10 @@ pub fn AnswerCard(lab: LabState) -> impl IntoView {
         })
     });
     let headline = move || verdict.get().map_or_else(|| t!("lab-answer-pending").into(), |it| it.headline);
-    let details = move || verdict.get().map_or_else(|| t!("lab-answer-pending-details").into(), |it| it.details);
+    let why_pending = move || {
+        if lab.status() == Status::Rejected { t!("lab-answer-rejected") } else { t!("lab-answer-pending-details") }
+    };
+    let details = move || verdict.get().map_or_else(|| why_pending().into(), |it| it.details);
     let points = move || details().lines().map(|line| view! { <li>{line.to_owned()}</li> }).collect_view();
     let basis = move || {
         let Progress { done, total, .. } = lab.progress();

@@ -1,8 +1,9 @@
 //! The Lab sidebar: the settings, trial count and progress.
 
+use super::count_field::CountField;
 use super::custom_form::CustomExperimentForm;
 use super::setting_field::SettingField;
-use super::state::LabState;
+use super::state::{LabState, Status};
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_engine::lab::job_scheduler::{Phase, Progress};
 use conclave_formats::url::{CUSTOM_EXPERIMENT_ID, MAX_WEB_TRIALS};
@@ -11,11 +12,17 @@ use conclave_text::messages::lab_page;
 use conclave_text::t;
 use leptos::prelude::*;
 
+/// Seeds reach the workers as JavaScript numbers, which must hold them exactly.
+const MAX_FIRST_SEED: u64 = 1 << 50;
+
 #[component]
 pub fn LabControls(lab: LabState) -> impl IntoView {
     let has_changes = move || lab.with_route(|route| route.overrides != original_overrides(route));
-    let reset = move |_| lab.navigate(|route| route.overrides = original_overrides(route));
+    let reset = move |_| lab.reset_settings();
+    let experiment = Memo::new(move |_| lab.with_route(|route| route.experiment.clone()));
     let is_custom = Memo::new(move |_| lab.with_route(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
+    // Each experiment gets new inputs, without any invalid text from the previous one.
+    let trial_inputs = move || experiment.with(|_| view! { <TrialInputs lab/> });
     view! {
         <section class="lab-sidebar" aria-label=t!("lab-experiment")>
             <SettingFields lab is_main=true/>
@@ -24,7 +31,7 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
                 <div class="lab-options-form">
                     {move || is_custom.get().then(|| view! { <CustomExperimentForm lab/> })}
                     <SettingFields lab is_main=false/>
-                    <TrialInputs lab/>
+                    {trial_inputs}
                 </div>
             </details>
             <Show when=has_changes>
@@ -52,23 +59,18 @@ fn SettingFields(lab: LabState, is_main: bool) -> impl IntoView {
 /// Inputs for the number of trials and the first seed.
 #[component]
 fn TrialInputs(lab: LabState) -> impl IntoView {
-    let parse = |event: web_sys::Event| event_target_value(&event).replace([' ', '\u{202f}'], "").parse::<u64>().ok();
-    let on_trials_change = move |event| lab.set_trials(parse(event).unwrap_or(1_000));
-    let on_seed_change = move |event| lab.set_first_seed(parse(event).unwrap_or(1));
-    let run_count =
-        move || lab.with_experiment(|experiment| lab_page::run_count_sum(experiment.cases.len() as u64, lab.trials()));
+    let trials = Memo::new(move |_| lab.form_plan().map(|plan| plan.trials));
+    let first_seed = Memo::new(move |_| lab.form_plan().map(|plan| plan.first_seed));
+    let enter_trials = Callback::new(move |trials| lab.enter_seeds(|plan| plan.trials = trials));
+    let enter_seed = Callback::new(move |seed| lab.enter_seeds(|plan| plan.first_seed = seed));
+    let run_count = move || {
+        let cases = lab.with_experiment(|experiment| experiment.cases.len() as u64)?;
+        (lab.status() != Status::Rejected).then_some(lab_page::run_count_sum(cases, trials.get()?))
+    };
     view! {
         <div class="lab-field-pair">
-            <label class="lab-field">
-                <span>{t!("lab-runs-per-case")}</span>
-                <input type="number" class="pick" data-act="Trials" min="1" max=MAX_WEB_TRIALS.to_string()
-                    prop:value=move || lab.trials().to_string() on:change=on_trials_change/>
-            </label>
-            <label class="lab-field">
-                <span>{t!("lab-first-seed")}</span>
-                <input type="number" class="pick" data-act="FirstSeed" min="0"
-                    prop:value=move || lab.first_seed().to_string() on:change=on_seed_change/>
-            </label>
+            <CountField lab label=t!("lab-runs-per-case") act="Trials" min=1 max=MAX_WEB_TRIALS value=trials on_input=enter_trials/>
+            <CountField lab label=t!("lab-first-seed") act="FirstSeed" min=0 max=MAX_FIRST_SEED value=first_seed on_input=enter_seed/>
             <p class="lab-hint">{run_count}</p>
         </div>
     }
@@ -77,17 +79,33 @@ fn TrialInputs(lab: LabState) -> impl IntoView {
 #[component]
 fn RunButton(lab: LabState) -> impl IntoView {
     // After the user enters other seeds, the button starts them without stopping the experiment first.
-    let running = move || lab.progress().phase == Phase::Running && lab.entered_seeds() == lab.result_seeds();
-    let cases = move || lab.with_experiment(|experiment| experiment.cases.len() as u64).unwrap_or(0);
-    let label = move || match (running(), cases()) {
-        (true, _) => t!("lab-stop").to_owned(),
-        (_, 0) if lab.errors().is_empty() => t!("lab-loading").to_owned(),
-        (_, 0) => t!("lab-nothing-to-run").to_owned(),
-        (_, cases) => lab_page::start_label(cases, lab.trials()),
+    let running = move || lab.progress().phase == Phase::Running && !lab.has_new_seeds();
+    let start_label = move || {
+        let cases = lab.with_experiment(|experiment| experiment.cases.len() as u64)?;
+        Some(lab_page::start_label(cases, lab.form_plan()?.trials))
     };
-    let on_click = move |_| if running() { lab.stop() } else { lab.run() };
+    let label = move || match lab.status() {
+        _ if running() => t!("lab-stop").to_owned(),
+        // The button stays enabled, because pressing it commits the corrected field.
+        Status::Rejected if lab.loaded().is_some() => t!("lab-start-when-valid").to_owned(),
+        Status::Rejected => t!("lab-nothing-to-run").to_owned(),
+        _ => start_label().unwrap_or_else(|| t!("lab-loading").to_owned()),
+    };
+    // Pressing the button commits a field, which may start the experiment before the click. The click must still do what
+    // the label said.
+    let was_running = StoredValue::new(false);
+    let on_click = move |event: web_sys::MouseEvent| {
+        let is_from_keyboard = event.detail() == 0;
+        let stops = if is_from_keyboard { running() } else { was_running.get_value() };
+        if stops {
+            lab.stop();
+        } else if !running() {
+            lab.start();
+        }
+    };
     view! {
-        <button class="btn lab-run" data-act="RunLab" aria-disabled=move || (cases() == 0).to_string() on:click=on_click>
+        <button class="btn lab-run" data-act="RunLab" aria-disabled=move || lab.loaded().is_none().to_string()
+            on:pointerdown=move |_| was_running.set_value(running()) on:click=on_click>
             {move || if running() { view! { <Icon glyph=Glyph::PauseBars/> } } else { view! { <Icon glyph=Glyph::Play/> } }}
             <span>{label}</span>
         </button>

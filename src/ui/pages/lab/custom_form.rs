@@ -1,5 +1,6 @@
 //! The form for a custom experiment: up to two algorithms, a fault, a parameter to vary and a metric.
 
+use super::count_field::CountField;
 use super::state::LabState;
 use crate::ui::browser::scope::scoped;
 use conclave_engine::lab::Metric;
@@ -13,15 +14,20 @@ use leptos::prelude::*;
 #[component]
 pub fn CustomExperimentForm(lab: LabState) -> impl IntoView {
     let custom = Memo::new(move |_| lab.with_route(|route| route.custom.clone()));
-    let on_change = move |key: &'static str| {
-        move |event| lab.navigate(|route| route.custom.apply_parameter(key, &event_target_value(&event)))
-    };
+    let on_change = move |key: &'static str| move |event| apply(lab, key, &event_target_value(&event));
     let on_parameter_change = move |event| {
-        lab.navigate(|route| {
+        lab.change_settings(|route| {
             route.custom.vary = event_target_value(&event);
             route.custom.reset_range();
         });
     };
+    let nodes = Memo::new(move |_| Some(custom.read().nodes.into()));
+    let has_sweep = Memo::new(move |_| custom.read().varied_kind().is_some_and(is_numeric));
+    Effect::new(move |_| {
+        if !has_sweep.get() {
+            untrack(|| lab.set_field_error(t!("lab-custom-steps"), None));
+        }
+    });
     let parameter_options = move || {
         let mut options = vec![("nothing".to_owned(), t!("lab-custom-none").to_owned())];
         options.extend(custom.get().variable_parameters().into_iter().map(|(path, name, _)| (path, name)));
@@ -60,15 +66,37 @@ pub fn CustomExperimentForm(lab: LabState) -> impl IntoView {
             </select>
         </label>
         <div class="lab-field-pair lab-nodes">
-            <label class="lab-field"><span>{t!("lab-custom-nodes")}</span>
-                <input type="number" class="pick" min="1" max=MAX_NODES prop:value=move || custom.get().nodes.to_string() on:change=scoped(on_change("n"))/>
-            </label>
+            {count_field(lab, "n", t!("lab-custom-nodes"), MAX_NODES.into(), nodes)}
             <label class="lab-field"><span>{t!("lab-custom-fault")}</span><select class="pick" data-act="OwnFault" on:change=on_change("fault")>{fault_options}</select></label>
         </div>
         <label class="lab-field"><span>{t!("lab-custom-parameter")}</span><select class="pick" data-act="OwnVary" on:change=on_parameter_change>{parameter_options}</select></label>
-        {move || custom.get().varied_kind().filter(|kind| is_numeric(*kind)).map(|_| view! { <SweepInputs lab custom/> })}
+        <Show when=move || has_sweep.get()><SweepInputs lab custom/></Show>
         <label class="lab-field"><span>{t!("lab-custom-metric")}</span><select class="pick" data-act="OwnMetric" on:change=on_change("metric")>{metric_options}</select></label>
     }
+}
+
+/// Sets the URL parameter `key`, and runs the experiment.
+fn apply(lab: LabState, key: &str, value: &str) {
+    lab.change_settings(|route| {
+        route.custom.apply_parameter(key, value.trim());
+        route.custom.drop_unknown_parameter();
+    });
+}
+
+fn save_draft(lab: LabState, key: &str, value: &str) {
+    lab.save_draft(|route| _ = route.custom.apply_parameter(key, value.trim()));
+}
+
+fn count_field(
+    lab: LabState,
+    key: &'static str,
+    label: &'static str,
+    max: u64,
+    value: Memo<Option<u64>>,
+) -> impl IntoView {
+    let on_input = Callback::new(move |count: u64| save_draft(lab, key, &count.to_string()));
+    let on_commit = Callback::new(move |count: u64| apply(lab, key, &count.to_string()));
+    view! { <CountField lab label act=key min=1 max value on_input on_commit/> }
 }
 
 fn is_numeric(kind: FieldKind) -> bool {
@@ -79,22 +107,22 @@ fn is_numeric(kind: FieldKind) -> bool {
 #[component]
 fn SweepInputs(lab: LabState, custom: Memo<CustomExperiment>) -> impl IntoView {
     let field = move |key: &'static str, name: &'static str, value: fn(&CustomExperiment) -> String| {
-        let on_change = move |event| {
-            let text = event_target_value(&event);
-            lab.navigate(|route| route.custom.apply_parameter(key, text.trim()));
-        };
+        let value = Memo::new(move |_| custom.with(value));
+        let on_input = move |event| save_draft(lab, key, &event_target_value(&event));
+        let on_change = move |event| apply(lab, key, &event_target_value(&event));
         view! {
             <label class="lab-field"><span>{name}</span>
-                <input type="text" class="pick" prop:value=move || custom.with(value) on:change=scoped(on_change) spellcheck="false" autocomplete="off"/>
+                <input type="text" class="pick" prop:value=value on:input=on_input on:change=scoped(on_change) spellcheck="false" autocomplete="off"/>
             </label>
         }
     };
+    let steps = Memo::new(move |_| Some(custom.read().steps));
     let is_range = move || matches!(custom.get().varied_kind(), Some(FieldKind::Range { .. }));
     view! {
         <div class="lab-sweep">
             {field("from", t!("lab-custom-from"), |custom| custom.from.clone())}
             {field("to", t!("lab-custom-to"), |custom| custom.to.clone())}
-            {field("steps", t!("lab-custom-steps"), |custom| custom.steps.to_string())}
+            {count_field(lab, "steps", t!("lab-custom-steps"), CustomExperiment::MAX_STEPS, steps)}
         </div>
         {move || is_range().then(|| view! { <p class="lab-hint">{t!("lab-custom-range-hint")}</p> })}
     }

@@ -6,6 +6,7 @@ mod answer;
 mod bar_chart;
 mod bar_grid;
 mod controls;
+mod count_field;
 mod custom_form;
 mod export;
 mod notes;

@@ -20,7 +20,7 @@ fn LabPage() -> impl IntoView {
     provide_context(Preferences::load(route.view.theme, false, true));
     Overlays::provide();
 
-    let lab = LabState::new(lab, route.view, &route.errors);
+    let lab = LabState::new(lab, route.view, route.errors);
     view! {
         <div class="lab">
             <SiteHeader/>

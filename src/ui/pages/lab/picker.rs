@@ -8,13 +8,6 @@ use leptos::prelude::*;
 
 #[component]
 pub fn ExperimentPicker(lab: LabState) -> impl IntoView {
-    let open = move |id: String| {
-        lab.navigate(|route| {
-            route.experiment = id;
-            route.overrides.clear();
-            route.show_table = false;
-        });
-    };
     let is_open = move |id: &str| {
         lab.with_route(|route| match route.experiment.as_str() {
             cluster_timeouts::ID => id == cluster_timeouts::TEMPLATE_ID,
@@ -22,7 +15,7 @@ pub fn ExperimentPicker(lab: LabState) -> impl IntoView {
         })
     };
     let tab = move |(id, name): (&'static str, &'static str)| {
-        view! { <button aria-pressed=move || is_open(id).to_string() on:click=move |_| open(id.into())>{name}</button> }
+        view! { <button aria-pressed=move || is_open(id).to_string() on:click=move |_| lab.open_experiment(id)>{name}</button> }
     };
     let group = |(heading, entries): ExperimentGroup| {
         let options = entries.into_iter().map(|(id, name)| view! { <option value=id>{name}</option> });
@@ -40,7 +33,7 @@ pub fn ExperimentPicker(lab: LabState) -> impl IntoView {
                 data-act="Question"
                 aria-label=t!("lab-picker")
                 prop:value=listed_id
-                on:change=move |event| open(event_target_value(&event))
+                on:change=move |event| lab.open_experiment(&event_target_value(&event))
             >
                 <option value="" disabled>{t!("lab-picker-placeholder")}</option>
                 {experiment_groups().map(group)}

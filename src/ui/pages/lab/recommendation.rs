@@ -4,14 +4,13 @@ use super::state::LabState;
 use conclave_engine::lab::Experiment;
 use conclave_engine::lab::job_scheduler::Phase;
 use conclave_engine::lab::trade_off::{self, TradeOffPoint};
+use conclave_formats::url::SPURIOUS_LIMITS;
 use conclave_state::lab::case_results::CaseResults;
 use conclave_state::lab::verdict::Verdict;
 use conclave_text::messages::format_metric;
 use conclave_text::{format_duration, format_number, t};
 use leptos::prelude::*;
 
-/// The limits that the user can choose from, in spurious elections per hour.
-const LIMITS: [u32; 5] = [1, 5, 10, 50, 100];
 /// With fewer one-minute runs, a rate near the default limit rests on less than ten elections.
 const FEW_RUNS: usize = 120;
 
@@ -89,7 +88,7 @@ pub fn SpuriousLimit(lab: LabState) -> impl IntoView {
     view! {
         <label class="lab-answer-limit">
             {t!("lab-limit-label")}
-            <select class="pick" data-act="SpuriousLimit" on:change=on_change>{LIMITS.map(option)}</select>
+            <select class="pick" data-act="SpuriousLimit" on:change=on_change>{SPURIOUS_LIMITS.map(option)}</select>
         </label>
     }
 }

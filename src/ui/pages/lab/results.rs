@@ -7,7 +7,7 @@ use super::export;
 use super::notes::Notes;
 use super::picker::ExperimentPicker;
 use super::plot_view::PlotView;
-use super::state::LabState;
+use super::state::{LabState, Status};
 use super::table::ResultsTable;
 use crate::ui::widgets::copy_button::CopyButton;
 use conclave_engine::lab::job_scheduler::Phase;
@@ -41,17 +41,17 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
         let names = loaded.experiment.series.iter().map(|series| series.name.clone());
         is_curve.then(|| names.collect::<Vec<_>>())
     };
-    let is_empty = move || {
-        lab.track_results();
-        lab.with_results(|results| results.iter().all(|results| results.seeds.is_empty()))
-    };
+    // The plot of a running experiment changes while the file is being saved.
+    let has_final_results = move || lab.progress().phase != Phase::Running && lab.progress().done > 0;
+    let csv_hint = move || (lab.progress().phase == Phase::Running).then(|| t!("lab-export-csv-running"));
+    let is_ready = move || lab.status() == Status::Ready;
     let on_export_png = move |_| {
         if let Some(canvas) = canvas.get_untracked() {
             export::download_png(lab, &canvas);
         }
     };
     view! {
-        <main class="lab-main" id="lab-main" tabindex="-1">
+        <main class="lab-main" class:rejected=move || lab.status() == Status::Rejected id="lab-main" tabindex="-1">
             <ExperimentPicker lab/>
             <header class="lab-title">
                 <h1>{move || title().or_else(|| has_errors().then(|| t!("lab-error-not-found").into()))}</h1>
@@ -75,9 +75,9 @@ pub fn ResultsPane(lab: LabState) -> impl IntoView {
                     {move || if shows_table.get() { t!("lab-show-plot") } else { t!("lab-show-table") }}
                 </button>
                 <span class="grow"></span>
-                <button class="btn quiet" data-act="SaveRows" aria-disabled=move || is_empty().to_string() on:click=move |_| if !is_empty() { export::download_csv(lab) }>{t!("lab-export-csv")}</button>
-                <button class="btn quiet" data-act="SavePicture" class:hidden=hides_canvas on:click=on_export_png>{t!("lab-export-png")}</button>
-                <button class="btn quiet" data-act="SaveDocument" title=t!("lab-export-experiment-hint") on:click=move |_| export::download_experiment(lab)>{t!("lab-export-experiment")}</button>
+                <button class="btn quiet" data-act="SaveRows" title=csv_hint aria-disabled=move || (!has_final_results()).to_string() on:click=move |_| if has_final_results() { export::download_csv(lab) }>{t!("lab-export-csv")}</button>
+                <button class="btn quiet" data-act="SavePicture" class:hidden=move || hides_canvas.get() || lab.status() == Status::Rejected on:click=on_export_png>{t!("lab-export-png")}</button>
+                <button class="btn quiet" data-act="SaveDocument" title=t!("lab-export-experiment-hint") aria-disabled=move || (!is_ready()).to_string() on:click=move |_| if is_ready() { export::download_experiment(lab) }>{t!("lab-export-experiment")}</button>
                 <CopyButton text=link label=t!("lab-copy-link") class="btn quiet"/>
             </div>
             <Findings lab/>
@@ -98,7 +98,7 @@ fn heading(experiment: &Experiment) -> String {
 fn main_summary(lab: LabState, experiment: &Experiment) -> String {
     lab.with_visible_results(|results| {
         if results.iter().all(|results| results.seeds.is_empty()) {
-            return empty_plot_hint(untrack(|| lab.trials()), experiment.cases.len());
+            return empty_plot_hint(untrack(|| lab.form_plan()).unwrap_or_default().trials, experiment.cases.len());
         }
         let (cases, highlighted) = (&experiment.cases, &experiment.display.highlighted);
         let by_name = (0..cases.len()).find(|&case| experiment.case_name(case) == *highlighted);

@@ -4,7 +4,7 @@ use super::state::LabState;
 use crate::ui::browser::scope::scoped;
 use conclave_engine::lab::AdjustableSetting;
 use conclave_state::lab::claims::MIN_FAIR_TIMEOUT;
-use conclave_state::lab::setting_values::{FieldValue, current_value, input_to_json};
+use conclave_state::lab::setting_values::{FieldValue, current_value, entered_value, input_to_json};
 use conclave_state::lab::slider_value::{MAX_POSITION, SliderValue, to_position};
 use conclave_text::messages::slider_name;
 use leptos::prelude::*;
@@ -12,13 +12,14 @@ use leptos::prelude::*;
 #[component]
 pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView {
     let path = StoredValue::new(setting.path);
-    let value = move || {
+    let loaded_value = move || {
         let loaded = lab.loaded()?;
         Some(path.with_value(|path| current_value(&loaded.json, &loaded.experiment, path)))
     };
+    let value = move || lab.with_route(|route| entered_value(route, &path.read_value())).or_else(loaded_value);
     let change =
-        move |value: Option<String>| path.with_value(|path| lab.navigate(|route| route.set_override(path, value)));
-    if let Some(FieldValue::Switch(_)) = untrack(value) {
+        move |value: Option<String>| lab.change_settings(|route| route.set_override(&path.read_value(), value));
+    if let Some(FieldValue::Switch(_)) = untrack(loaded_value) {
         let is_on = move || value() == Some(FieldValue::Switch(true));
         let on_toggle = move |event| change(Some(event_target_checked(&event).to_string()));
         return view! {
@@ -29,7 +30,6 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
         }
         .into_any();
     }
-    // Holds the user's input until the experiment has reloaded with the new value.
     let text = RwSignal::new(String::new());
     let is_typing = StoredValue::new(false);
     Effect::new(move |_| {
@@ -38,11 +38,13 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
             text.set(current);
         }
     });
+    let on_input = move |event| {
+        is_typing.set_value(true);
+        lab.save_draft(|route| route.set_override(&path.read_value(), input_to_json(&event_target_value(&event))));
+    };
     let on_change = move |event| {
         is_typing.set_value(false);
-        let input = event_target_value(&event);
-        text.set(input.clone());
-        change((!input.trim().is_empty()).then(|| input_to_json(input.trim())));
+        change(input_to_json(&event_target_value(&event)));
     };
     let max = setting.max;
     let min_position = path.with_value(|path| match path.rsplit('.').next().zip(max) {
@@ -64,7 +66,7 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
                 text.set(slider.with_position(index, position).to_text());
             }
         };
-        let on_release = move |_| change(Some(input_to_json(&text.get_untracked())));
+        let on_release = move |_| change(input_to_json(&text.get_untracked()));
         view! {
             <input
                 type="range"
@@ -82,7 +84,7 @@ pub fn SettingField(lab: LabState, setting: AdjustableSetting) -> impl IntoView 
         <div class="lab-setting">
             <label class="lab-field">
                 <span>{setting.name}</span>
-                <input type="text" class="pick" prop:value=text on:input=move |_| is_typing.set_value(true) on:change=scoped(on_change) spellcheck="false" autocomplete="off"/>
+                <input type="text" class="pick" prop:value=text on:input=on_input on:change=scoped(on_change) spellcheck="false" autocomplete="off"/>
             </label>
             {move || thumbs().map(render_thumb).collect_view()}
         </div>

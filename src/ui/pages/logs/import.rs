@@ -36,19 +36,24 @@ fn load_folders(viewer: LogViewer, entries: Array) {
 
 async fn read_files(files: Vec<NamedFile>) -> Result<RawLogs, ErrorMessage> {
     let entries = read_entries(&files).await.map_err(describe_unreadable).map_err(ErrorMessage)?;
-    Ok(RawLogs { entries, description: describe_size(&files) })
+    Ok(RawLogs { entries, description: describe_size(&files), is_from_box: false })
 }
 
 pub fn load_text(viewer: LogViewer, text: &str) {
     let entries = Array::of2(&PASTED_FILE_NAME.into(), &Uint8Array::from(text.as_bytes()));
     let description = log_page::file_size(1, text.len() as u64);
-    viewer.import(async { Ok(RawLogs { entries, description }) });
+    let is_from_box = text == viewer.pasted_text();
+    viewer.import(async move { Ok(RawLogs { entries, description, is_from_box }) });
 }
 
 pub fn load_example(viewer: LogViewer) {
     viewer.import(async {
         let bytes = fetch_bytes(EXAMPLE_PATH).await.map_err(|_| t!("logs-example-failed"))?;
-        Ok(RawLogs { entries: Array::of2(&EXAMPLE_PATH.into(), &bytes), description: EXAMPLE_PATH.into() })
+        Ok(RawLogs {
+            entries: Array::of2(&EXAMPLE_PATH.into(), &bytes),
+            description: EXAMPLE_PATH.into(),
+            is_from_box: false,
+        })
     });
 }
 

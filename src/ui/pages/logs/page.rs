@@ -13,12 +13,29 @@ use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::header::search_field::SearchShortcut;
 use crate::ui::features::header::site_header::SiteHeader;
+use crate::ui::features::log_import::handover::can_analyze_logs;
 use crate::ui::features::overlays::Overlays;
+use crate::ui::widgets::alert_bar::{AlertBar, Alerts};
 use conclave_text::t;
 use leptos::prelude::*;
 use std::sync::Arc;
 
-chunk! { logs: pub fn load_page() -> ViewFn { ViewFn::from(LogsPage) } }
+chunk! { logs:
+    pub fn load_page() -> ViewFn {
+        if can_analyze_logs() { ViewFn::from(LogsPage) } else { ViewFn::from(UnavailablePage) }
+    }
+}
+
+#[component]
+fn UnavailablePage() -> impl IntoView {
+    provide_context(Preferences::load(history::current_route().view.theme, false, true));
+    Overlays::provide();
+    history::mark_active();
+    view! {
+        <SiteHeader/>
+        <main class="load-failed-page" id="logs-main" tabindex="-1"><h1>{t!("logs-not-offline")}</h1></main>
+    }
+}
 
 #[component]
 fn LogsPage() -> impl IntoView {
@@ -27,7 +44,9 @@ fn LogsPage() -> impl IntoView {
     document().set_title(t!("logs-page-title"));
     let is_embedded = embed::is_embedded();
     history::mark_active();
-    let viewer = LogViewer::new(is_embedded, Overlays::provide());
+    let alerts = Alerts::default();
+    provide_context(alerts);
+    let viewer = LogViewer::new(is_embedded, Overlays::provide(), alerts);
     let search_shortcut = if is_embedded { SearchShortcut::Off } else { SearchShortcut::HeaderField };
     let is_dragging = RwSignal::new(false);
     if is_embedded {
@@ -65,6 +84,7 @@ fn LogsPage() -> impl IntoView {
     view! {
         <div class="frame logs" class:framed=is_embedded>
             <SiteHeader search_shortcut/>
+            <AlertBar/>
             {content}
             <div class="drop-veil" aria-hidden="true" hidden=move || !is_dragging.get()><p>{t!("logs-drop")}</p></div>
         </div>

@@ -4,6 +4,7 @@ use super::cited_lines::cited_lines;
 use super::diagnosis::{add_logs_button, diagnosis_card, nearby_warnings};
 use super::group_picker::GroupPicker;
 use super::image_export::ImageExport;
+use super::start_screen::previous_report_button;
 use super::state::{Incident, LogViewer};
 use super::what_if::WhatIfPanel;
 use crate::ui::browser::loading::protocols;
@@ -75,7 +76,8 @@ pub fn ReportTab(viewer: LogViewer, incident: Arc<Incident>) -> impl IntoView {
         <div class="logs-acts">
             <CopyButton text=report label=t!("logs-copy-report") class="btn primary"/>
             {run.diagnosis.as_ref().is_none_or(|diagnosis| diagnosis.missing.is_none()).then(|| add_logs_button(viewer))}
-            <button class="btn" data-act="OtherLogsToo" on:click=move |_| viewer.clear()>{t!("logs-open-other")}</button>
+            <button class="btn" data-act="OtherLogsToo" on:click=move |_| viewer.close_report()>{t!("logs-open-other")}</button>
+            {previous_report_button(viewer)}
         </div>
         {simulation}
         <ImageExport viewer incident/>

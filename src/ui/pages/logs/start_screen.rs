@@ -38,7 +38,6 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
         if let Some(text) =
             lines.get_untracked().map(|textarea| textarea.value()).filter(|text| !text.trim().is_empty())
         {
-            viewer.keep_pasted_text(&text);
             load_text(viewer, &text);
         }
     };
@@ -57,13 +56,15 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
                     {(!is_adding).then(|| view! {
                         <button class="btn" data-act="Example" on:click=show_example>{t!("logs-show-example")}</button>
                     })}
+                    {(!is_adding).then(|| previous_report_button(viewer))}
                     {is_adding.then(|| view! { <button class="btn" data-act="CancelAdding" on:click=move |_| viewer.cancel_adding()>{t!("logs-add-cancel")}</button> })}
                     <input node_ref=input type="file" multiple class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(input)/>
                     <input node_ref=folder_input type="file" class="file-input" tabindex="-1" aria-hidden="true" on:change=move |_| on_files_chosen(folder_input)/>
                 </div>
                 <label class="logs-paste">
                     <span>{t!("logs-paste")}</span>
-                    <textarea node_ref=lines rows="4" spellcheck="false" prop:value=viewer.pasted_text()></textarea>
+                    <textarea node_ref=lines rows="4" spellcheck="false" prop:value=viewer.pasted_text()
+                        on:input=move |event| viewer.keep_pasted_text(event_target_value(&event))></textarea>
                 </label>
                 <button class="btn" data-act="ReadLines" on:click=analyze_text>{t!("logs-analyze")}</button>
                 <p class="logs-private">{t!("logs-privacy")}</p>
@@ -74,6 +75,14 @@ pub fn StartScreen(viewer: LogViewer) -> impl IntoView {
                 <p>{t!("logs-supported-formats")}</p>
             </section>
         </main>
+    }
+}
+
+pub fn previous_report_button(viewer: LogViewer) -> impl IntoView {
+    view! {
+        <Show when=move || viewer.has_previous()>
+            <button class="btn" on:click=move |_| viewer.reopen_previous()>{t!("logs-reopen-previous")}</button>
+        </Show>
     }
 }
 

@@ -2,15 +2,16 @@
 
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::reactive::SetIfChanged;
-use crate::ui::browser::scope::{LatestTask, spawn_for_app};
+use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::storage::{Area, storage_key};
-use crate::ui::browser::timers::{next_frame, sleep};
 use crate::ui::features::event_log::event_provider::EventFilter;
+use crate::ui::features::log_import::handover;
 use crate::ui::features::log_import::reading::append_entries;
-use crate::ui::features::log_import::saved_trace::{TRACE_KEY, save_trace};
+use crate::ui::features::log_import::saved_trace::{load_traces, save_traces};
 use crate::ui::features::log_import::worker_client::LogParser;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::{OpenPanels, Tab};
+use crate::ui::widgets::alert_bar::Alerts;
 use conclave_engine::playback::timeline::Lanes;
 use conclave_engine::sim::Micros;
 use conclave_logs::replay::{MemberState, ObservedRun, Position, TimeRange};
@@ -45,6 +46,15 @@ pub struct Incident {
 #[derive(Clone, Copy)]
 pub struct LogViewer {
     state: RwSignal<LoadState>,
+    /// An embedded page stores nothing, and tells its host about errors.
+    is_embedded: bool,
+    alerts: Alerts,
+    /// The open report, even while the progress bar or the form for more logs hides it.
+    report: StoredValue<Option<Arc<Incident>>>,
+    /// The trace of the report that the user last closed or replaced.
+    previous_trace: RwSignal<Option<String>>,
+    is_adding: StoredValue<bool>,
+    pasted_text: StoredValue<String>,
     now: RwSignal<Micros>,
     event_count: RwSignal<usize>,
     playing: RwSignal<bool>,
@@ -66,6 +76,8 @@ pub struct RawLogs {
     pub entries: Array,
     /// Names the input while it is being parsed.
     pub description: String,
+    /// Whether the logs are the text of the paste box.
+    pub is_from_box: bool,
 }
 
 #[derive(Clone)]
@@ -75,15 +87,19 @@ struct LogInput {
     description: String,
     /// The group that the user chose, if any.
     group: Option<String>,
-    /// The report on these files, while the user chooses more logs to add to it.
-    suspended: Option<Arc<Incident>>,
 }
 
 impl LogViewer {
     /// Creates the state and restores the saved trace, unless the page is embedded.
-    pub fn new(is_embedded: bool, overlays: Overlays) -> LogViewer {
+    pub fn new(is_embedded: bool, overlays: Overlays, alerts: Alerts) -> LogViewer {
         let viewer = LogViewer {
             state: RwSignal::new(LoadState::Empty),
+            is_embedded,
+            alerts,
+            report: StoredValue::new(None),
+            previous_trace: RwSignal::new(None),
+            is_adding: StoredValue::new(false),
+            pasted_text: StoredValue::new(Area::Session.get(PASTED_TEXT_KEY).unwrap_or_default()),
             now: RwSignal::new(0),
             event_count: RwSignal::new(0),
             playing: RwSignal::new(false),
@@ -95,27 +111,38 @@ impl LogViewer {
             parser: LogParser::default(),
             import: LatestTask::default(),
         };
-        if !is_embedded && let Some(text) = Area::Session.get(TRACE_KEY) {
-            if text.starts_with('{') {
-                viewer.load_trace(text);
-            } else {
-                // Another page failed to parse dropped logs and left its error message here.
-                viewer.clear();
-                viewer.set_error(&text);
-            }
+        if !is_embedded {
+            viewer.restore();
         }
         viewer
     }
 
-    /// Keeps the text of the paste box until an analysis succeeds, so that an error or a reload doesn't lose it.
-    pub fn keep_pasted_text(self, text: &str) {
-        if !Area::Session.set(PASTED_TEXT_KEY, text) {
-            Area::Session.remove(PASTED_TEXT_KEY);
+    fn restore(self) {
+        let [open, previous] = load_traces();
+        self.previous_trace.set(previous);
+        if let Some(trace) = open {
+            self.load_trace(trace);
+        }
+        match handover::take_pending() {
+            Some(Ok(trace)) => self.replace_report(trace),
+            Some(Err(message)) => self.set_error(&message.0),
+            None => {}
         }
     }
 
+    /// Keeps the text of the paste box until it has been analyzed, so that an error or a reload doesn't lose it.
+    pub fn keep_pasted_text(self, text: String) {
+        if text.is_empty() {
+            Area::Session.remove(PASTED_TEXT_KEY);
+        } else if !Area::Session.set(PASTED_TEXT_KEY, &text) {
+            Area::Session.remove(PASTED_TEXT_KEY);
+            self.alerts.page.set_if_changed(vec![t!("logs-text-not-saved").into()]);
+        }
+        self.pasted_text.set_value(text);
+    }
+
     pub fn pasted_text(self) -> String {
-        Area::Session.get(PASTED_TEXT_KEY).unwrap_or_default()
+        self.pasted_text.get_value()
     }
 
     /// Loads the parser ahead of the next import.
@@ -126,15 +153,23 @@ impl LogViewer {
     /// Waits for `logs` to be read and parses them, in place of any import that is still running.
     pub fn import(self, logs: impl Future<Output = Result<RawLogs, ErrorMessage>> + 'static) {
         self.import.start(async move {
-            let RawLogs { entries, description } = match logs.await {
+            let RawLogs { entries, description, is_from_box } = match logs.await {
                 Ok(logs) => logs,
                 Err(message) => return self.set_error(&message.0),
             };
-            let (entries, group) = match self.input.get_value().filter(|input| input.suspended.is_some()) {
-                Some(earlier) => (append_entries(&earlier.entries, &entries), earlier.group),
-                None => (entries, None),
+            let earlier = self.input.get_value().filter(|_| self.is_adding());
+            let input = match earlier {
+                Some(earlier) => {
+                    LogInput { entries: append_entries(&earlier.entries, &entries), description, ..earlier }
+                }
+                None => LogInput { entries, description, group: None },
             };
-            self.parse(LogInput { entries, description, group, suspended: None }).await;
+            let Some(trace) = self.parse(&input).await else { return };
+            if is_from_box {
+                self.keep_pasted_text(String::new());
+            }
+            self.replace_report(trace);
+            self.input.set_value(Some(input));
         });
     }
 
@@ -146,29 +181,30 @@ impl LogViewer {
     /// Shows the import form. The next logs are analyzed together with the current ones.
     pub fn start_adding(self) {
         self.playing.set(false);
-        self.input
-            .set_value(self.input.get_value().map(|input| LogInput { suspended: self.incident_untracked(), ..input }));
+        self.is_adding.set_value(true);
         self.state.set(LoadState::Empty);
     }
 
     pub fn is_adding(self) -> bool {
-        self.input.get_value().is_some_and(|input| input.suspended.is_some())
+        self.is_adding.get_value()
     }
 
     pub fn cancel_adding(self) {
-        let mut input = self.input.get_value();
-        if let Some(incident) = input.as_mut().and_then(|input| input.suspended.take()) {
-            self.cancel_import();
-            self.input.set_value(input);
-            self.state.set(LoadState::Loaded(incident));
-        }
+        self.cancel_import();
+        self.is_adding.set_value(false);
+        self.state.set(self.report.get_value().map_or(LoadState::Empty, LoadState::Loaded));
     }
 
     /// Parses the current files again to report on another group in them.
     pub fn select_group(self, group: String) {
-        if let Some(input) = self.input.get_value() {
-            self.import.start(self.parse(LogInput { group: Some(group), ..input }));
-        }
+        let Some(input) = self.input.get_value() else { return };
+        let input = LogInput { group: Some(group), ..input };
+        self.import.start(async move {
+            let Some(trace) = self.parse(&input).await else { return };
+            self.load_trace(trace);
+            self.input.set_value(Some(input));
+            self.save();
+        });
     }
 
     /// Whether the files are still available for `select_group` and `start_adding`. They don't survive a reload.
@@ -180,37 +216,74 @@ impl LogViewer {
         self.input.with_value(|input| input.as_ref().is_some_and(|input| input.group.is_some()))
     }
 
-    async fn parse(self, input: LogInput) {
+    /// Returns the trace of `input`, or shows why it has none.
+    async fn parse(self, input: &LogInput) -> Option<String> {
         self.playing.set(false);
+        self.alerts.page.set(Vec::new());
         self.state.set(LoadState::Parsing(input.description.clone(), 0.0));
         let description = input.description.clone();
         let on_progress = Rc::new(move |fraction| self.state.set(LoadState::Parsing(description.clone(), fraction)));
-        match self.parser.parse(input.entries.clone(), input.group.clone(), on_progress).await {
-            Ok(trace) => self.load_trace(trace),
-            Err(message) => return self.set_error(&message.0),
-        }
-        self.input.set_value(Some(input));
-        let Some(incident) = self.incident_untracked() else { return };
-        Area::Session.remove(PASTED_TEXT_KEY);
-        // Render first, and save to storage afterward.
-        spawn_for_app(async move {
-            next_frame().await;
-            sleep(0).await;
-            save_trace(&incident.trace);
-        });
+        let outcome = self.parser.parse(input.entries.clone(), input.group.clone(), on_progress).await;
+        outcome.inspect_err(|message| self.set_error(&message.0)).ok()
     }
 
+    /// Shows an error above the open report, or else in the import form.
     fn set_error(self, message: &str) {
         self.cancel_import();
-        self.state.set(LoadState::Failed(message.into()));
+        match self.report.get_value().filter(|_| !self.is_embedded && !self.is_adding()) {
+            Some(report) => {
+                self.alerts.page.set(vec![message.into()]);
+                self.state.set(LoadState::Loaded(report));
+            }
+            None => self.state.set(LoadState::Failed(message.into())),
+        }
     }
 
-    pub fn clear(self) {
+    /// Closes the report, which `reopen_previous` undoes.
+    pub fn close_report(self) {
         self.cancel_import();
         self.playing.set(false);
-        Area::Session.remove(TRACE_KEY);
-        self.input.set_value(None);
+        self.set_report_aside();
         self.state.set(LoadState::Empty);
+        self.save();
+    }
+
+    fn replace_report(self, trace: String) {
+        self.set_report_aside();
+        self.load_trace(trace);
+        self.save();
+    }
+
+    fn set_report_aside(self) {
+        self.alerts.page.set(Vec::new());
+        self.input.set_value(None);
+        let report = self.report.write_value().take();
+        if let Some(report) = report {
+            self.previous_trace.set(Some(report.trace.clone()));
+        }
+    }
+
+    pub fn has_previous(self) -> bool {
+        self.previous_trace.with(Option::is_some)
+    }
+
+    /// Swaps the open report, if there is one, with the previous one.
+    pub fn reopen_previous(self) {
+        let trace = self.previous_trace.write().take();
+        if let Some(trace) = trace {
+            self.replace_report(trace);
+        }
+    }
+
+    fn save(self) {
+        if self.is_embedded {
+            return;
+        }
+        let report = self.report.get_value();
+        let trace = report.as_ref().map(|report| report.trace.as_str());
+        if !save_traces(trace, self.previous_trace.read_untracked().as_deref()) {
+            self.alerts.page.set(vec![t!("logs-report-not-saved").into()]);
+        }
     }
 
     pub fn load_trace(self, text: String) {
@@ -224,7 +297,10 @@ impl LogViewer {
         self.panels.open_tab(Tab::Report);
         self.filter.set(EventFilter::default());
         self.question.set(None);
-        self.state.set(LoadState::Loaded(Arc::new(Incident { run, lanes, trace: text })));
+        let report = Arc::new(Incident { run, lanes, trace: text });
+        self.is_adding.set_value(false);
+        self.report.set_value(Some(Arc::clone(&report)));
+        self.state.set(LoadState::Loaded(report));
     }
 
     pub fn with_state<R>(self, read: impl FnOnce(&LoadState) -> R) -> R {

@@ -41,12 +41,10 @@ pub struct CustomExperiment {
 /// The `from` or `to` value of the range that a custom experiment varies is invalid.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum BoundError {
-    #[error("From: {0}")]
+    #[error("{}: {}", t!("lab-custom-from"), .0)]
     From(ValueError),
-    #[error("To: {0}")]
+    #[error("{}: {}", t!("lab-custom-to"), .0)]
     To(ValueError),
-    #[error("{}", t!("lab-error-not-integer", text))]
-    NotAnInteger { text: String },
 }
 
 impl Default for CustomExperiment {
@@ -66,32 +64,59 @@ impl Default for CustomExperiment {
 }
 
 impl CustomExperiment {
-    /// Sets the experiment's field for one URL parameter, such as `n=5`. Most invalid values are ignored.
-    pub fn apply_parameter(&mut self, key: &str, value: &str) {
+    /// The most values of the varied parameter.
+    pub const MAX_STEPS: u64 = 20;
+
+    /// Sets the experiment's field for one URL parameter, such as `n=5`. Returns false, and changes nothing, if the
+    /// value is invalid. Unknown keys are ignored.
+    pub fn apply_parameter(&mut self, key: &str, value: &str) -> bool {
+        self.try_apply_parameter(key, value).is_some()
+    }
+
+    fn try_apply_parameter(&mut self, key: &str, value: &str) -> Option<()> {
         match key {
-            "a" => self.a = parse_algorithm_preset(value).unwrap_or_else(|| self.a.clone()),
-            "b" => self.b = parse_algorithm_preset(value),
-            "n" => self.nodes = value.parse().unwrap_or(self.nodes).clamp(1, MAX_NODES),
-            "fault" if lab_page::fault_options().iter().any(|&(known, _)| known == value) => self.fault = value.into(),
+            "a" => self.a = parse_algorithm_preset(value)?,
+            "b" if value.is_empty() => self.b = None,
+            "b" => self.b = Some(parse_algorithm_preset(value)?),
+            "n" => self.nodes = value.parse().ok().filter(|nodes| (1..=MAX_NODES).contains(nodes))?,
+            "fault" => self.fault = lab_page::fault_options().iter().find(|(id, _)| *id == value)?.0.into(),
             "vary" => self.vary = original_path(value),
             "from" => self.from = value.into(),
             "to" => self.to = value.into(),
-            "steps" => self.steps = value.parse().unwrap_or(self.steps).clamp(1, 20),
-            "metric" => self.metric = Metric::by_id(value).unwrap_or(self.metric),
+            "steps" => self.steps = value.parse().ok().filter(|steps| (1..=Self::MAX_STEPS).contains(steps))?,
+            "metric" => self.metric = Metric::by_id(value)?,
             _ => {}
+        }
+        Some(())
+    }
+
+    /// The value of the URL parameter `key`.
+    pub(crate) fn parameter(&self, key: &str) -> String {
+        let preset_id = |(algorithm, preset): &AlgorithmPreset| format!("{algorithm}.{preset}");
+        match key {
+            "a" => preset_id(&self.a),
+            "b" => self.b.as_ref().map_or_else(|| "none".into(), preset_id),
+            "n" => self.nodes.to_string(),
+            "fault" => self.fault.clone(),
+            "vary" => self.vary.clone(),
+            "from" => self.from.clone(),
+            "to" => self.to.clone(),
+            "steps" => self.steps.to_string(),
+            "metric" => self.metric.id().into(),
+            _ => String::new(),
         }
     }
 
     pub(crate) fn parameters(&self) -> Vec<String> {
-        let mut parameters = vec![format!("a={}.{}", self.a.0, self.a.1)];
-        if let Some((algorithm, preset)) = &self.b {
-            parameters.push(format!("b={algorithm}.{preset}"));
-        }
-        parameters.push(format!("n={}&fault={}&vary={}", self.nodes, self.fault, percent_encode(&self.vary)));
-        let (from, to) = (percent_encode(&self.from), percent_encode(&self.to));
-        parameters.push(format!("from={from}&to={to}&steps={}", self.steps));
-        parameters.push(format!("metric={}", self.metric.id()));
-        parameters
+        let keys = ["a", "b", "n", "fault", "vary", "from", "to", "steps", "metric"];
+        let used = keys.into_iter().filter(|&key| key != "b" || self.b.is_some());
+        used.map(|key| format!("{key}={}", percent_encode(&self.parameter(key)))).collect()
+    }
+
+    /// Stops varying a parameter that the chosen algorithms lack, and returns its path.
+    pub fn drop_unknown_parameter(&mut self) -> Option<String> {
+        let is_unknown = self.vary != "nothing" && self.varied_kind().is_none();
+        is_unknown.then(|| std::mem::replace(&mut self.vary, "nothing".into()))
     }
 
     /// The parameters that can be varied, each with its path, label and type.
@@ -262,13 +287,15 @@ impl CustomExperiment {
 
     fn values(&self, kind: FieldKind) -> Result<Vec<Value>, BoundError> {
         let durations = || self.parse_bounds(parse_duration).map(|bounds| self.spaced_values(bounds, MILLISECOND));
-        let integer =
-            |text: &str| text.trim().parse::<u64>().map_err(|_| BoundError::NotAnInteger { text: text.into() });
         Ok(match kind {
             FieldKind::Bool => vec![Value::Bool(false), Value::Bool(true)],
             FieldKind::Choice(choices) => (0..choices.len() as u8).map(Value::Choice).collect(),
-            FieldKind::Count { .. } => {
-                self.spaced_values((integer(&self.from)?, integer(&self.to)?), 1).map(Value::Count).collect()
+            FieldKind::Count { low, high } => {
+                let parse = |text: &str| {
+                    let count = text.trim().parse().ok().filter(|count| (low..=high).contains(count));
+                    count.ok_or(ValueError::InvalidInteger { min: low, max: high })
+                };
+                self.spaced_values(self.parse_bounds(parse)?, 1).map(Value::Count).collect()
             }
             FieldKind::Duration { .. } => durations()?.map(Value::Duration).collect(),
             FieldKind::Range { .. } => {
@@ -286,17 +313,20 @@ impl CustomExperiment {
         })
     }
 
-    fn parse_bounds(&self, parse: fn(&str) -> Result<u64, ValueError>) -> Result<(u64, u64), BoundError> {
-        Ok((parse(&self.from).map_err(BoundError::From)?, parse(&self.to).map_err(BoundError::To)?))
+    /// The lower and the higher bound, in whichever order they were entered.
+    fn parse_bounds(&self, parse: impl Fn(&str) -> Result<u64, ValueError>) -> Result<(u64, u64), BoundError> {
+        let from = parse(&self.from).map_err(BoundError::From)?;
+        let to = parse(&self.to).map_err(BoundError::To)?;
+        Ok((from.min(to), from.max(to)))
     }
 
     /// Up to `self.steps` evenly spaced x-axis values for the experiment, from `from` to `to`. Those between the bounds
     /// are rounded down to a multiple of `granularity`.
-    fn spaced_values(&self, (from, to): (u64, u64), granularity: u64) -> impl Iterator<Item = u64> {
+    fn spaced_values(&self, (from, to): (u64, u64), granularity: u64) -> impl Iterator<Item = u64> + use<> {
         let steps = self.steps.max(1);
         let mut values: Vec<u64> = (0..steps)
             .map(|step| {
-                let offset = u128::from(to.max(from) - from) * u128::from(step) / u128::from((steps - 1).max(1));
+                let offset = u128::from(to - from) * u128::from(step) / u128::from((steps - 1).max(1));
                 let exact = from + offset as u64;
                 if step == 0 || step == steps - 1 { exact } else { (exact / granularity * granularity).max(from) }
             })
@@ -309,7 +339,8 @@ impl CustomExperiment {
 fn parse_algorithm_preset(text: &str) -> Option<AlgorithmPreset> {
     let (algorithm, preset) = text.split_once('.')?;
     let known = Algorithm::by_id(algorithm)?;
-    known.presets().contains(&preset).then(|| (algorithm.into(), preset.into()))
+    // A link to one run is parsed before the other algorithm has loaded. The experiment file checks its preset later.
+    (!known.is_loaded() || known.presets().contains(&preset)).then(|| (algorithm.into(), preset.into()))
 }
 
 /// The legend label for an algorithm and preset, such as `Raft, paper`.

@@ -1,17 +1,13 @@
 //! Starts and stops an experiment, sends its jobs to the worker pool and collects the results.
 
-use super::LabState;
+use super::{LabState, Status};
 use crate::ui::browser::workers::pool::{self, SpawnError, WorkerEvent};
 use crate::ui::browser::workers::task::TaskKind;
 use crate::ui::pages::lab::worker::decode_value;
-use conclave_engine::lab::job_scheduler::{Job, JobScheduler, Phase, Progress};
-use conclave_formats::url::MAX_WEB_TRIALS;
-use conclave_state::lab::case_results::CaseResults;
+use conclave_engine::lab::job_scheduler::Job;
+use conclave_state::lab::experiment_run::{ExperimentRun, RunPlan};
 use conclave_text::t;
 use leptos::prelude::*;
-
-/// Maximum trials per configuration in the preview that runs automatically when an experiment is selected.
-const PREVIEW_TRIALS: u64 = 500;
 
 impl LabState {
     pub(super) fn start_pool(&self) {
@@ -24,57 +20,50 @@ impl LabState {
         self.errors.update(|errors| errors.push(error.into()));
     }
 
-    pub fn run(&self) {
-        self.errors.set(Vec::new());
-        let (first_seed, trials) =
-            (self.first_seed.get_untracked(), self.trials.get_untracked().clamp(1, MAX_WEB_TRIALS));
-        if self.loaded.with_untracked(Option::is_some) {
-            self.route.update(|route| route.seeds = Some((first_seed, first_seed + trials - 1)));
-            self.update_url();
+    /// Runs the experiment with the seeds in the form, unless its settings are invalid.
+    pub fn start(&self) {
+        match self.status.get_untracked() {
+            Status::Rejected => {}
+            // The experiment starts once it has loaded.
+            Status::Loading => self.apply_entered_plan(),
+            Status::Ready => {
+                self.errors.set(Vec::new());
+                self.entered_plan.set(untrack(|| self.form_plan()));
+                self.apply_entered_plan();
+                self.start_trials();
+            }
         }
-        self.start_trials(trials);
+        self.update_url();
     }
 
-    /// Runs the first few trials, so that a plot appears as soon as an experiment is selected.
-    pub(super) fn run_preview(&self) {
-        self.trials.update(|trials| *trials = (*trials).clamp(1, PREVIEW_TRIALS));
-        self.start_trials(self.trials.get_untracked());
-    }
-
-    fn start_trials(&self, trials: u64) {
+    /// Runs the seeds that the route names.
+    pub(super) fn start_trials(&self) {
         let Some(loaded) = self.loaded.get_untracked() else { return };
-        let cases = loaded.experiment.cases.len();
-        let first_seed = self.first_seed.get_untracked();
-        let now = js_sys::Date::now();
         // Replace a busy pool. Its workers would otherwise deliver results for the previous run.
-        if self.scheduler.with_value(|scheduler| scheduler.running) || !self.is_pool_idle() {
+        if !self.is_pool_idle() {
             self.start_pool();
         }
-        self.results.set_value(vec![CaseResults::default(); cases]);
-        self.scheduler.set_value(JobScheduler {
-            first_seed,
-            trials,
-            dispatched: vec![0; cases],
-            cost_ms: vec![0.0; cases],
-            started_ms: now,
-            running: true,
-            ..JobScheduler::default()
-        });
-        let total = trials * cases as u64;
-        self.progress.set(Progress { phase: Phase::Running, total, ..Progress::default() });
+        let plan = RunPlan::new(&self.route.read_untracked(), &loaded.experiment);
+        self.run.set_value(ExperimentRun::start(&loaded.experiment, plan, js_sys::Date::now()));
+        self.redraw();
         (0..self.pool.size()).for_each(|worker| self.dispatch_next(worker));
     }
 
-    /// Stops the experiment and keeps the results so far.
+    /// Stops the experiment, and makes the URL give the results that are kept.
     pub fn stop(&self) {
-        if std::mem::take(&mut self.scheduler.write_value().running) {
-            self.progress.update(|progress| {
-                progress.phase = Phase::Stopped;
-                progress.done = self.scheduler.with_value(|scheduler| scheduler.done);
-                progress.remaining_ms = None;
-            });
-            self.redraw();
+        if self.status.get_untracked() == Status::Loading {
+            self.route.update(|route| route.stopped = Some(0));
+        } else if self.with_run(ExperimentRun::is_running) {
+            self.halt();
+            self.route.update(|route| self.with_run(ExperimentRun::plan).write_to(route));
         }
+        self.update_url();
+    }
+
+    /// Stops the experiment, but leaves the URL as it is, so that a reload tries again.
+    fn halt(&self) {
+        self.run.update_value(ExperimentRun::stop);
+        self.redraw();
     }
 
     fn is_pool_idle(&self) -> bool {
@@ -84,7 +73,7 @@ impl LabState {
     fn dispatch_next(&self, worker: usize) {
         let Some(loaded) = self.loaded.get_untracked() else { return };
         if self.pool.is_idle(worker)
-            && let Some(job) = self.scheduler.write_value().next_job()
+            && let Some(job) = self.run.write_value().next_job()
         {
             let task = TaskKind::Trials.with(&[
                 ("document", loaded.document.as_str().into()),
@@ -97,7 +86,7 @@ impl LabState {
     }
 
     fn on_event(&self, worker: usize, event: WorkerEvent<Job>) {
-        if !self.scheduler.with_value(|scheduler| scheduler.running) {
+        if !self.with_run(ExperimentRun::is_running) {
             return;
         }
         match event {
@@ -110,10 +99,11 @@ impl LabState {
     }
 
     fn offer_retry(self) {
-        self.stop();
+        self.halt();
         self.pool.offer_retry(move || {
-            self.errors.set(Vec::new());
-            if self.route.with_untracked(|route| route.seeds.is_some()) { self.run() } else { self.run_preview() }
+            if self.status.get_untracked() == Status::Ready {
+                self.start_trials();
+            }
         });
     }
 
@@ -123,15 +113,10 @@ impl LabState {
     }
 
     fn record_results(&self, job: Job, values: &[f64], elapsed_ms: f64) {
-        let Some(loaded) = self.loaded.get_untracked() else { return };
         let values: Vec<u64> = values.iter().copied().map(decode_value).collect();
-        if let Some(results) = self.results.write_value().get_mut(job.case) {
-            results.append(job.first_seed, loaded.experiment.metrics.len().max(1), &values);
-        }
-        let (progress, should_redraw) =
-            self.scheduler.write_value().complete(job, elapsed_ms, js_sys::Date::now(), self.pool.size());
-        if should_redraw || progress.phase == Phase::Done {
-            self.progress.set(progress);
+        let should_redraw =
+            self.run.write_value().record(job, &values, elapsed_ms, js_sys::Date::now(), self.pool.size());
+        if should_redraw {
             self.redraw();
         }
     }

@@ -1,27 +1,38 @@
 //! The state of the Lab page: the current experiment, its progress and its results.
+//!
+//! The route determines the results. Any change to the settings withdraws them until the new experiment has loaded.
 
 mod dispatch;
+mod form;
 
-use crate::ui::browser::history;
 use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::workers::pool::WorkerPool;
 use crate::ui::features::experiments::loader::{LoadError, LoadedExperiment, load_experiment};
-use conclave_engine::lab::job_scheduler::{Job, JobScheduler, Phase, Progress};
-use conclave_engine::lab::{Experiment, Samples};
+use conclave_engine::lab::Experiment;
+use conclave_engine::lab::job_scheduler::{Job, Phase, Progress};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_formats::url::{AppRoute, LabRoute, MAX_WEB_TRIALS, Page, RouteError, TrialId, ViewOptions};
+use conclave_formats::url::{LabRoute, RouteError, TrialId, ViewOptions};
 use conclave_state::lab::case_results::CaseResults;
-use conclave_state::lab::result_cache::{CachedResults, ResultCache};
-use conclave_text::t;
+use conclave_state::lab::cluster_timeouts::original_overrides;
+use conclave_state::lab::experiment_run::{ExperimentRun, RunPlan};
+use conclave_state::lab::result_cache::ResultCache;
 use leptos::prelude::*;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Maximum results shown per configuration while an experiment runs. Sorting all of them on every redraw would make the
 /// page stutter.
 const MAX_LIVE_RESULTS: usize = 2_000;
-const DEFAULT_SPURIOUS_LIMIT: u32 = 5;
-/// Seeds reach the workers as JavaScript numbers, which must hold them exactly.
-const MAX_FIRST_SEED: u64 = 1 << 50;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Status {
+    /// The loaded experiment is still the previous one.
+    Loading,
+    /// The loaded experiment is the one that the form describes.
+    Ready,
+    /// The form describes no valid experiment. The loaded one only supplies the title and the fields.
+    Rejected,
+}
 
 /// A copyable handle to the Lab page's state.
 #[derive(Clone, Copy)]
@@ -29,138 +40,110 @@ pub struct LabState {
     route: RwSignal<LabRoute>,
     /// The URL's view options, such as the theme.
     view: StoredValue<ViewOptions>,
+    /// The latest route of each experiment that the user has left.
+    visited: StoredValue<BTreeMap<String, LabRoute>>,
     loaded: RwSignal<Option<Rc<LoadedExperiment>>, LocalStorage>,
+    status: RwSignal<Status>,
     errors: RwSignal<Vec<String>>,
+    /// The error of each number field with invalid text, by the field's label.
+    field_errors: RwSignal<BTreeMap<&'static str, String>>,
+    /// The seeds in the form, if the user has changed them since the experiment started.
+    entered_plan: RwSignal<Option<RunPlan>>,
     progress: RwSignal<Progress>,
     /// Incremented whenever there is something new to draw.
     revision: RwSignal<u32>,
-    trials: RwSignal<u64>,
-    first_seed: RwSignal<u64>,
-    /// The acceptable number of spurious elections per hour, which the trade-off plot recommends a timeout for.
-    spurious_limit: RwSignal<u32>,
-    results: StoredValue<Vec<CaseResults>, LocalStorage>,
+    run: StoredValue<ExperimentRun, LocalStorage>,
     cache: StoredValue<ResultCache, LocalStorage>,
-    scheduler: StoredValue<JobScheduler, LocalStorage>,
     pool: WorkerPool<Job>,
     loading: LatestTask,
 }
 
 impl LabState {
-    pub fn new(route: LabRoute, view: ViewOptions, errors: &[RouteError]) -> LabState {
+    pub fn new(mut route: LabRoute, view: ViewOptions, mut errors: Vec<RouteError>) -> LabState {
+        if let Some(path) = route.custom.drop_unknown_parameter() {
+            errors.push(RouteError::invalid_parameter("vary", &path, &route.custom.vary));
+        }
+        // The user sees what replaced an invalid value before anything runs.
+        if errors.iter().any(RouteError::affects_run) {
+            route.stopped = Some(0);
+        }
         let lab = LabState {
-            errors: RwSignal::new(errors.iter().map(RouteError::message_with_fallback).collect()),
             route: RwSignal::new(route),
             view: StoredValue::new(view),
+            visited: StoredValue::default(),
             loaded: RwSignal::new_local(None),
-            progress: RwSignal::new(Progress::default()),
+            status: RwSignal::new(Status::Loading),
+            errors: RwSignal::new(errors.iter().map(RouteError::message_with_fallback).collect()),
+            field_errors: RwSignal::default(),
+            entered_plan: RwSignal::new(None),
+            progress: RwSignal::default(),
             revision: RwSignal::new(0),
-            trials: RwSignal::new(0),
-            first_seed: RwSignal::new(1),
-            spurious_limit: RwSignal::new(DEFAULT_SPURIOUS_LIMIT),
-            results: StoredValue::new_local(Vec::new()),
+            run: StoredValue::new_local(ExperimentRun::default()),
             cache: StoredValue::new_local(ResultCache::default()),
-            scheduler: StoredValue::new_local(JobScheduler::default()),
             pool: WorkerPool::default(),
             loading: LatestTask::default(),
         };
+        lab.restore_draft();
         lab.start_pool();
         lab.load();
         lab
     }
 
-    /// Stops the experiment, applies `change` to the Lab page's route (its parsed URL), and loads the experiment that
-    /// the new route names.
-    pub fn navigate(&self, change: impl FnOnce(&mut LabRoute)) {
-        self.stop();
-        self.cache_results();
-        self.route.update(|route| {
-            change(route);
-            route.seeds = None;
-        });
-        self.errors.set(Vec::new());
-        self.update_url();
-        self.load();
-    }
-
+    /// Withdraws the results, and loads and runs the experiment that the route names.
     fn load(&self) {
+        self.withdraw_results();
+        self.status.set(Status::Loading);
         let lab = *self;
         self.loading.start(async move {
             let route = lab.route.get_untracked();
-            let outcome = load_experiment(&route).await;
-            match outcome {
-                Ok(loaded) => {
-                    lab.progress.set(Progress::default());
-                    lab.trials.set(loaded.experiment.trials);
-                    lab.first_seed.set(loaded.experiment.first_seed);
-                    if let Some((first, last)) = route.seeds {
-                        lab.trials.set(last - first + 1);
-                        lab.first_seed.set(first);
-                    }
-                    lab.results.set_value(vec![CaseResults::default(); loaded.experiment.cases.len()]);
-                    lab.loaded.set(Some(Rc::new(loaded)));
-                    lab.redraw();
-                    match route.seeds {
-                        None if lab.restore_cached() => lab.redraw(),
-                        Some(_) => lab.run(),
-                        None => lab.run_preview(),
-                    }
+            match load_experiment(&route).await {
+                Ok(loaded) if lab.field_errors.with_untracked(BTreeMap::is_empty) => {
+                    lab.show(Some(loaded), Status::Ready);
+                    lab.restore_or_start();
                 }
-                Err(error) => {
-                    // Keep the previous experiment loaded, so that the user can fix the field that caused the error.
-                    lab.errors.set(describe(&error));
-                    lab.redraw();
-                }
+                Ok(loaded) => lab.show(Some(loaded), Status::Rejected),
+                Err(error) => lab.reject(&route, error).await,
             }
         });
     }
 
-    /// Caches the current results if the experiment ran to completion.
-    fn cache_results(&self) {
-        let progress = self.progress.get_untracked();
-        let Some(loaded) = self.loaded.get_untracked().filter(|_| progress.phase == Phase::Done) else { return };
-        let (first_seed, trials) = self.result_seeds();
-        let cached = CachedResults {
-            document: loaded.document.clone(),
-            results: self.results.with_value(Vec::clone),
-            progress,
-            first_seed,
-            trials,
-            seeds: self.route.with_untracked(|route| route.seeds),
-        };
-        self.cache.update_value(|cache| cache.insert(cached));
+    /// Shows `error` with the experiment's form, so that the user can fix the field that caused it.
+    async fn reject(self, route: &LabRoute, error: LoadError) {
+        let mut original = None;
+        let mut messages = vec![error.to_string()];
+        if let LoadError::Settings(error) = error {
+            let unchanged = LabRoute { overrides: original_overrides(route), ..LabRoute::new(&route.experiment) };
+            original = load_experiment(&unchanged).await.ok();
+            if let Some(original) = &original {
+                messages = error.messages(route, &original.experiment);
+            }
+        }
+        self.errors.update(|errors| errors.extend(messages));
+        self.show(original, Status::Rejected);
     }
 
-    /// Restores cached results for the loaded experiment. Returns false if there are none.
-    fn restore_cached(&self) -> bool {
-        let Some(loaded) = self.loaded.get_untracked() else { return false };
-        let cached = self.cache.write_value().take(&loaded.document);
-        let Some(cached) = cached else { return false };
-        self.results.set_value(cached.results);
-        let CachedResults { first_seed, trials, .. } = cached;
-        self.scheduler.set_value(JobScheduler { first_seed, trials, ..JobScheduler::default() });
-        self.first_seed.set(first_seed);
-        self.trials.set(trials);
-        self.route.update(|route| route.seeds = cached.seeds);
-        self.update_url();
-        self.progress.set(cached.progress);
-        true
+    fn show(&self, loaded: Option<LoadedExperiment>, status: Status) {
+        self.run.set_value(loaded.as_ref().map(|loaded| ExperimentRun::idle(&loaded.experiment)).unwrap_or_default());
+        self.loaded.set(loaded.map(Rc::new));
+        self.status.set(status);
+        self.redraw();
     }
 
-    pub fn toggle_table(&self) {
-        self.route.update(|route| route.show_table = !route.show_table);
-        self.update_url();
+    fn withdraw_results(&self) {
+        let Some(loaded) = self.loaded.get_untracked() else { return };
+        let run = std::mem::replace(&mut *self.run.write_value(), ExperimentRun::idle(&loaded.experiment));
+        if matches!(run.progress().phase, Phase::Done | Phase::Stopped) {
+            self.cache.write_value().insert(loaded.document.clone(), run);
+        }
+        self.redraw();
     }
 
-    pub fn set_trials(&self, trials: u64) {
-        self.trials.set(trials.clamp(1, MAX_WEB_TRIALS));
-    }
-
-    pub fn set_first_seed(&self, seed: u64) {
-        self.first_seed.set(seed.min(MAX_FIRST_SEED));
-    }
-
-    pub fn set_spurious_limit(&self, per_hour: u32) {
-        self.spurious_limit.set(per_hour);
+    fn restore_or_start(&self) {
+        let Some(loaded) = self.loaded.get_untracked() else { return };
+        let plan = RunPlan::new(&self.route.read_untracked(), &loaded.experiment);
+        let Some(run) = self.cache.write_value().take(&loaded.document, plan) else { return self.start_trials() };
+        self.run.set_value(run);
+        self.redraw();
     }
 
     pub fn with_route<R>(&self, read: impl FnOnce(&LabRoute) -> R) -> R {
@@ -171,24 +154,20 @@ impl LabState {
         self.loaded.get()
     }
 
+    pub fn status(&self) -> Status {
+        self.status.get()
+    }
+
     pub fn errors(&self) -> Vec<String> {
-        self.errors.get()
+        self.errors.get().into_iter().chain(self.field_errors.get().into_values()).collect()
     }
 
     pub fn progress(&self) -> Progress {
         self.progress.get()
     }
 
-    pub fn trials(&self) -> u64 {
-        self.trials.get()
-    }
-
-    pub fn first_seed(&self) -> u64 {
-        self.first_seed.get()
-    }
-
     pub fn spurious_limit(&self) -> u32 {
-        self.spurious_limit.get()
+        self.route.with(|route| route.spurious_limit)
     }
 
     /// Subscribes the caller to new results.
@@ -201,53 +180,22 @@ impl LabState {
         self.loaded.with(|loaded| loaded.as_ref().map(|loaded| read(&loaded.experiment)))
     }
 
-    /// The first seed and the number of trials in the form, which the next start uses.
-    pub fn entered_seeds(&self) -> (u64, u64) {
-        (self.first_seed.get(), self.trials.get())
-    }
-
-    /// The first seed and the number of trials that the displayed results come from.
-    pub fn result_seeds(&self) -> (u64, u64) {
-        self.scheduler.with_value(|scheduler| (scheduler.first_seed, scheduler.trials))
+    pub fn with_run<R>(&self, read: impl FnOnce(&ExperimentRun) -> R) -> R {
+        self.run.with_value(read)
     }
 
     pub fn with_results<R>(&self, read: impl FnOnce(&[CaseResults]) -> R) -> R {
-        self.results.with_value(|results| read(results))
+        self.with_run(|run| read(run.results()))
     }
 
     /// Calls `read` with the results to display: at most `MAX_LIVE_RESULTS` per configuration while the experiment
     /// runs.
     pub fn with_visible_results<R>(&self, read: impl FnOnce(&[CaseResults]) -> R) -> R {
-        if self.progress.with_untracked(|progress| progress.phase != Phase::Running) {
+        if !self.with_run(ExperimentRun::is_running) {
             return self.with_results(read);
         }
         let truncate = |results: &CaseResults| results.truncated(MAX_LIVE_RESULTS);
         read(&self.with_results(|results| results.iter().map(truncate).collect::<Vec<_>>()))
-    }
-
-    /// Returns each configuration's trial results in seed order, up to the first gap, which a stopped experiment can
-    /// leave.
-    pub fn samples(&self, experiment: &Experiment) -> Samples {
-        let first_seed = self.scheduler.with_value(|scheduler| scheduler.first_seed);
-        let mut samples = Samples::empty(experiment, first_seed);
-        self.with_results(|results| {
-            for (case, results) in results.iter().enumerate() {
-                for row in results.consecutive_rows(first_seed) {
-                    samples.push(case, &row);
-                }
-            }
-        });
-        samples
-    }
-
-    /// Formats `route` as a URL fragment, such as `#/lab/figure-16?seeds=1..1000`.
-    pub fn fragment(&self, route: LabRoute) -> String {
-        AppRoute { view: self.view.get_value(), ..AppRoute::new(Page::Lab(route)) }.to_string()
-    }
-
-    /// Updates the URL without adding a history entry.
-    fn update_url(&self) {
-        history::replace(&self.fragment(self.route.get_untracked()));
     }
 
     /// Returns the URL that opens one trial (a single run of the experiment) on the Play page.
@@ -259,16 +207,7 @@ impl LabState {
     }
 
     fn redraw(&self) {
+        self.progress.set(self.with_run(ExperimentRun::progress));
         self.revision.update(|revision| *revision += 1);
-    }
-}
-
-fn describe(error: &LoadError) -> Vec<String> {
-    match error {
-        // Each algorithm has its own limits, so name a range that suits them all.
-        LoadError::Invalid(errors) if errors.iter().any(|error| error.path.ends_with("detection_timeout")) => {
-            vec![t!("lab-error-timeout").into()]
-        }
-        _ => error.messages(),
     }
 }
