@@ -82,6 +82,7 @@ gradebook-row-count =
        *[other] { $count } Abgaben
     }
 gradebook-start-over = Andere Datei bewerten
+gradebook-reopen = Zurück zu „{ $name }“
 gradebook-reading = Zeile { $done } von { $total } wird gelesen…
 gradebook-grading = Abgabe { $done } von { $total } wird bewertet…
 

@@ -391,7 +391,7 @@ editor-redone = Bearbeiteter Lauf wiederhergestellt.
 # The title of the browser tab.
 learn-tab-title = { $heading } | Conclave
 scenes-limit-reached = Du hast das Limit von 100 Szenen erreicht. Unter Lernen › Meine Szenen kannst du sie exportieren.
-scenes-storage-unavailable = Die Szene konnte nicht gespeichert werden, weil der Browserspeicher nicht verfügbar ist.
+scenes-not-saved = Deine letzten Änderungen an „Meine Szenen“ gibt es nur in diesem Tab, weil der Browserspeicher voll oder gesperrt ist. Exportiere sie unter Lernen › Meine Szenen, bevor du ihn schließt.
 scenes-added =
     Szene hinzugefügt. Du hast jetzt { $count ->
         [one] 1 Szene

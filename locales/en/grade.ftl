@@ -82,6 +82,7 @@ gradebook-row-count =
        *[other] { $count } responses
     }
 gradebook-start-over = Grade another file
+gradebook-reopen = Return to “{ $name }”
 gradebook-reading = Reading row { $done } of { $total }…
 gradebook-grading = Grading response { $done } of { $total }…
 

@@ -347,6 +347,10 @@ exercise-starts-paused = This run has scripted events, so it starts paused. Pres
 exercise-showing-solution = This is the reference solution.
 exercise-find-own = Start over to find your own.
 exercise-own-run-kept = Your own run is kept. Choose “Back to my run” to return to it and its answer link.
+exercise-other-answers = Your other answers
+exercise-other-solved = Solved with { $faults }
+exercise-other-unsolved = Unfinished, with { $faults }
+exercise-not-saved = This work isn't saved, because browser storage is full or blocked. Copy its link before you close the tab.
 exercise-start-over = Start over
 exercise-show-solution = Show solution
 exercise-back-to-own-run = Back to my run
@@ -383,6 +387,7 @@ exercise-allowed-all = inject any fault.
 exercise-allowed-none = repairs and writes only.
 exercise-repairs-allowed = You can always undo a fault, for example by restarting a node.
 exercise-refused = This exercise doesn't allow the action “{ $action }”.
+exercise-refused-in-steps = This exercise goes step by step, so time out one node at a time.
 exercise-refused-over-limit =
     This exercise allows the action “{ $action }” only { $limit ->
         [one] once
@@ -427,6 +432,9 @@ exercise-action-change-voters = change the set of voters
 exercise-action-disable-rules = disable rules
 exercise-action-forget-leader = make nodes forget their leader
 exercise-action-freeze-agent = freeze agents
+exercise-action-hold = wait for the next event
+exercise-action-expire = let timers expire
+exercise-action-flush = complete disk writes
 
 ## Creating an exercise
 
@@ -434,6 +442,7 @@ exercise-create-heading = Create an exercise for your class
 exercise-create-how = Act out the solution on the Play page. Then choose “Share”, or paste the link to your run here.
 exercise-create-link = Link to a run
 exercise-create = Create an exercise
+exercise-own-list = Your exercises in this browser
 exercise-new = New exercise
 exercise-new-how = The actions in this run become the reference solution. Choose the goals and write the instructions.
 exercise-new-no-goals = No fault changes the outcome of this run, so it makes a question for paper: students work out the first election by hand, and you get an answer key. For an exercise that is graded automatically, inject a fault on the Play page first.
@@ -444,6 +453,7 @@ exercise-new-limit = Maximum number of faults
 exercise-new-no-limit = No limit
 exercise-new-limit-hint = Your solution uses { $faults }. An answer that exceeds the limit isn't solved.
 exercise-new-limit-invalid = Enter a whole number of at least { $count }, which your solution needs, or leave the field empty.
+exercise-other-versions = Other versions
 exercise-share = Share with your class
 exercise-share-link = Link for students
 exercise-share-how = Each student solves the exercise and hands in an answer link. The link below doesn't include your solution.
@@ -735,6 +745,7 @@ scenes-privacy = Your scenes are stored in this browser and never uploaded.
 scenes-unreadable-label = Couldn't read your saved scenes:{" "}
 scenes-export-raw = Export raw data
 scenes-delete = Delete saved scenes
+scenes-start-empty = Continue with an empty list
 scenes-untitled = Scenes
 scenes-back-to-scene = Back to the scene
 scenes-all = All scenes

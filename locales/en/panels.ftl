@@ -401,7 +401,7 @@ editor-redone = Restored the edited run.
 # The title of the browser tab.
 learn-tab-title = { $heading } | Conclave
 scenes-limit-reached = You've reached the limit of 100 scenes. You can export your scenes under Learn › My scenes.
-scenes-storage-unavailable = Couldn't save the scene because browser storage is unavailable.
+scenes-not-saved = Your latest changes to My scenes are only in this tab, because browser storage is full or blocked. Export them under Learn › My scenes before you close it.
 scenes-added =
     Scene added. You now have { $count ->
         [one] 1 scene

@@ -2,8 +2,9 @@
 import { ExercisePage } from "./pages/exercises.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { ShareDialog } from "./pages/share.mjs";
+import { StepsPage } from "./pages/steps.mjs";
 import { openApp } from "./support/app.mjs";
-import { goToRoute, storedItem } from "./support/navigation.mjs";
+import { goToRoute, reload, storedItem } from "./support/navigation.mjs";
 import { playUntil } from "./support/playback.mjs";
 import { readRepoFile } from "./support/repo.mjs";
 import { checkScreens, expectAccessible, showOn } from "./support/screens.mjs";
@@ -80,6 +81,20 @@ test("solving an exercise shows par, an answer link and the next exercise", asyn
   await expect(exercise.verdictTitle).toHaveText("Solved");
   await expect(exercise.submittedActions).toHaveCount(3);
   await expect(exercise.actionBar).toHaveCount(0);
+
+  await test.step("the answer survives Back, a reload and starting over in a second tab", async () => {
+    await page.goBack();
+    await expect(exercise.answerLink).toHaveValue(link);
+    const other = await openExercises(await page.context().newPage(), "#/learn/exercises/no-majority?seed=17");
+    await expect(other.answerLink).toHaveValue(link);
+    await other.startOver.click();
+    await other.crashTarget.click();
+    await expect(exercise.otherVersions).toHaveText(["Unfinished, with 1 fault"]);
+    await reload(page);
+    await expect(exercise.answerLink).toHaveValue(link);
+    await other.otherVersions.click();
+    await expect(other.answerLink).toHaveValue(link);
+  });
 });
 
 test("an answer link shows its verdict without changing the viewer's progress", async ({ page }) => {
@@ -114,11 +129,17 @@ test("a teacher gets links for students and for grading, for built-in and custom
   await exercise.create.click();
   await expect(exercise.goalOption("Two nodes act as leader")).toBeVisible();
   await exercise.titleField.fill("For class 4b");
+  await expect(exercise.gradingLink).toBeVisible();
   const link = await exercise.studentLink.inputValue();
+  await reload(page);
+  await expect(exercise.studentLink).toHaveValue(link);
   await expect(exercise.gradingLink).toHaveAttribute("href", `#/learn/grade?e=${link.split("own?e=")[1]}`);
   await goToRoute(page, link);
   await expect(exercise.title).toHaveText("For class 4b");
   await expect(exercise.showSolution).toHaveCount(0);
+  await goToRoute(page, "#/learn/exercises");
+  await exercise.link("For class 4b").click();
+  await expect(exercise.studentLink).toHaveValue(link);
 });
 
 test("the Share dialog turns the run on the Play page into an exercise", async ({ page }) => {
@@ -129,4 +150,27 @@ test("the Share dialog turns the run on the Play page into an exercise", async (
   await play.shareButton.click();
   await new ShareDialog(page).createExercise.click();
   await expect(new ExercisePage(page).goalOption("Two nodes act as leader")).toBeVisible();
+});
+
+test("an exercise that was made step by step gives students the step list", async ({ page }) => {
+  const [steps, exercise] = [new StepsPage(page), new ExercisePage(page)];
+  const splitVote = async () => {
+    for (const node of ["N1", "N2", "N3"]) await steps.choose(`Time out ${node}`);
+    await steps.deliver("RequestVote", "N1", "N2");
+  };
+  await steps.start("#/play/raft?n=3&t=0");
+  await splitVote();
+  await steps.shareButton.click();
+  await page.getByRole("tab", { name: "Link" }).click();
+  await new ShareDialog(page).createExercise.click();
+  await expect(exercise.goalOption(/vote/)).toBeChecked();
+  await goToRoute(page, await exercise.studentLink.inputValue());
+  await expect(exercise.tools).toHaveText(["More"]);
+  await page.keyboard.press("b");
+  await expect(steps.notice).toContainText("one node at a time");
+  await splitVote();
+  await expect(exercise.verdictTitle).toHaveText("Solved");
+  await reload(page);
+  await expect(exercise.verdictTitle).toHaveText("Solved");
+  await expect(steps.list).toBeVisible();
 });

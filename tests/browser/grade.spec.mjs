@@ -2,6 +2,7 @@
 import { GradePage } from "./pages/exercises.mjs";
 import { openApp } from "./support/app.mjs";
 import { download, dropFile } from "./support/files.mjs";
+import { asksBeforeLeaving } from "./support/navigation.mjs";
 import { repoPath } from "./support/repo.mjs";
 import { checkScreens } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -36,6 +37,7 @@ test("a dropped export is graded locally, with replay links, a filter and a down
   const csv = ["Timestamp,Name,Link", ...rows.map((row) => `2026-12-18 09:00:00,${row}`)].join("\n");
   await dropFile(grade.title, "responses.csv", csv);
   await expectResults(grade, ["=Ann: Solved", "<b>Ben</b>: Not solved", "Cy: Solved"]);
+  expect(await asksBeforeLeaving(page), "the answers aren't stored").toBe(true);
   await expect(grade.selectedOption(grade.nameColumn)).toHaveText("B (Name)");
   await expect(grade.selectedOption(grade.answerColumn)).toHaveText("C (Link)");
   await expect(grade.replayLinks.nth(1)).toHaveAttribute("href", `#/learn/exercises/two-leaders?answer=${WRONG}`);
@@ -97,4 +99,17 @@ test("only the latest submissions can be counted, and the download keeps every c
     /,status,score,latest,identical_group,identical_students,Timestamp,Name \(B\),Link,Explain$/,
   );
   expect(lines[1]).toContain(`,solved,1,yes,1,Ann; Ben; Cy,${rows[1]}`);
+});
+
+test("the open answers survive leaving the page and Start over", async ({ page }) => {
+  const grade = await openGrading(page);
+  await dropFile(grade.title, "responses.csv", `Name,Link\nAnn,${answerLink(RIGHT)}`);
+  await expectResults(grade, ["Ann: Solved"]);
+  await page.evaluate(() => (location.hash = "#/play"));
+  await expect(grade.totals).toHaveCount(0);
+  await page.goBack();
+  await expectResults(grade, ["Ann: Solved"]);
+  await grade.main.locator("[data-act=Close]").click();
+  await grade.button("Return to “responses.csv”").click();
+  await expectResults(grade, ["Ann: Solved"]);
 });

@@ -23,6 +23,9 @@ test("a problem from the setup dialog prints on one page, and its answer key on 
   await expect(sheet.sheet.getByRole("row", { name: "N1 – N3, N1 – N4" })).toContainText("50 ms");
   await expect(sheet.alert).toHaveCount(0);
   expect(await printedPageCount(page)).toBe(2);
+  await page.getByRole("textbox", { name: "Title" }).fill("Week 3");
+  await page.reload();
+  await expect(sheet.title).toHaveText("Week 3");
   await checkScreens(page, { viewports: ["desktop", "phone"] });
 
   await test.step("the Raft election worksheet also fits one page", async () => {

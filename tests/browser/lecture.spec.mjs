@@ -1,5 +1,6 @@
 // Playing into scenes, and the presenter window.
 import { PlayPage } from "./pages/play.mjs";
+import { StepsPage } from "./pages/steps.mjs";
 import { ScenesPage, TeachersPage } from "./pages/teaching.mjs";
 import { openApp } from "./support/app.mjs";
 import { goToRoute, presetStorage } from "./support/navigation.mjs";
@@ -31,6 +32,16 @@ test("Page Down plays into the crash and holds, and a second press skips ahead",
   await page.keyboard.press("PageDown");
   await expect(scenes.stepTitle).toHaveText("A follower starts an election");
   expect(await scenes.time()).toBeGreaterThan(940);
+
+  await test.step("the scene can be continued step by step", async () => {
+    const steps = new StepsPage(page);
+    await scenes.button(/^Try it yourself/).click();
+    await steps.speed.selectOption({ label: "Step by step" });
+    await steps.mainButton.click();
+    await expect(steps.stepTitle).toContainText("RequestVote");
+    await page.keyboard.press("PageDown");
+    await expect(steps.list).toHaveCount(0);
+  });
 });
 
 for (const isOffline of [false, true]) {
@@ -58,12 +69,15 @@ for (const isOffline of [false, true]) {
     const reload = (tab) =>
       Promise.all([isOffline && page.waitForEvent("popup"), tab.evaluate(() => location.reload())]);
     await Promise.all([page.waitForEvent("load"), reload(page)]);
+    await expect(scenes.presentation).toBeVisible();
     await presenter().getByRole("button", { name: "Next" }).click();
     await expect(scenes.stepTitle).toHaveText("The leader crashes");
     await (isOffline ? reload(presenter()) : presenter().reload());
     await expect(presenter().getByRole("main")).toContainText("Scene 2 of 10");
     await presenter().close();
+    await page.evaluate(() => (sessionStorage["conclave.presenter-start"] = Date.now() - 23 * 60_000));
     const reopened = await scenes.openPresenter();
+    await expect(reopened.getByRole("timer")).toHaveText(/^2\d:\d\d elapsed$/);
     await expect(reopened.getByRole("main")).toContainText("Scene 2 of 10");
     await goToRoute(page, "#/learn/teachers");
     await expect.poll(() => reopened.isClosed()).toBe(true);
@@ -80,6 +94,8 @@ test("a teacher's notes appear as plain text, and a blocked window is reported",
   await scenes.present.click();
   const popup = await scenes.openPresenter();
   await expect(popup.getByRole("main")).toContainText(/minutes 0–7 of 7.*Ask <b>why<\/b>/s);
+  await scenes.button(/^Scene 2/).click();
+  await expect(popup.getByRole("button", { name: "Next" })).toBeDisabled();
   await popup.close();
   await page.evaluate(() => (window.open = () => null));
   await scenes.presenterButton.click();

@@ -62,6 +62,7 @@ test("scenes can be reordered, removed and restored, and they survive a reload",
   await expect(scenes.moveDown(2)).toBeFocused();
   await scenes.removeButtons.first().click();
   await expectTitles("Cut off");
+  await page.reload();
   await scenes.undo.click();
   await expectTitles("Break it", "Cut off");
   await page.reload();

@@ -1,6 +1,7 @@
 // Every kind of stored data, with a second tab, with full storage and with blocked storage.
 import { CodeEditor, TaskList, firstStepSolution, sample } from "./pages/code_editor.mjs";
 import { CounterexamplePanel } from "./pages/counterexample.mjs";
+import { ExercisePage } from "./pages/exercises.mjs";
 import { InterviewPage } from "./pages/interview.mjs";
 import { PracticePage } from "./pages/learn.mjs";
 import { LogsPage } from "./pages/logs.mjs";
@@ -8,7 +9,7 @@ import { PlayPage } from "./pages/play.mjs";
 import { ScenesPage } from "./pages/teaching.mjs";
 import { openApp } from "./support/app.mjs";
 import { download } from "./support/files.mjs";
-import { goToRoute, reload, storedItem } from "./support/navigation.mjs";
+import { asksBeforeLeaving, goToRoute, reload, storedItem } from "./support/navigation.mjs";
 import { readRepoFile } from "./support/repo.mjs";
 import { expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -50,10 +51,6 @@ const fillLocalStorage = (page) => page.evaluate(fill, ["localStorage"]);
 const freeLocalStorage = (page) => page.evaluate(() => localStorage.removeItem("filler"));
 const addScene = (page) => new PlayPage(page).chooseFromMenu("Add this moment to My scenes");
 
-/** Whether the browser asks before it leaves the page. The user stays either way. */
-const asksBeforeLeaving = (page) =>
-  page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
-
 async function missQuestion(page, id) {
   const card = new InterviewPage(page);
   await goToRoute(page, `#/learn/interview/${id}`);
@@ -83,7 +80,12 @@ for (const [condition, breakStorage] of Object.entries({ full: fill, blocked: bl
       await play.press("d", "d");
       await expect(play.html).toHaveAttribute("data-theme", "dark");
       await addScene(page);
-      await expect(play.notice).toContainText("Couldn't save the scene");
+      await expect(play.notice).toContainText("only in this tab");
+      expect(await asksBeforeLeaving(page), "an unsaved scene").toBe(true);
+      await goToRoute(page, "#/learn/scenes");
+      await download(new ScenesPage(page).export);
+      await goToRoute(page, RUN);
+      await expect(play.headline).toBeVisible();
     });
     await test.step("a counterexample", async () => {
       const panel = new CounterexamplePanel(page);
@@ -104,6 +106,15 @@ for (const [condition, breakStorage] of Object.entries({ full: fill, blocked: bl
       await expectAccessible(page);
       const { text } = await download(review.unsavedWarning.getByRole("button"));
       expect(JSON.parse(text).entries["interview/isr"].missed).toBe(1);
+    });
+    await test.step("an answer", async () => {
+      const exercise = new ExercisePage(page);
+      await goToRoute(page, "#/learn/exercises/no-majority");
+      await exercise.tools.first().waitFor();
+      expect(await asksBeforeLeaving(page), "everything is exported").toBe(false);
+      await play.press("2", "k");
+      await expect(exercise.feedback).toContainText("isn't saved");
+      expect(await asksBeforeLeaving(page), "an unsaved answer").toBe(true);
     });
     await test.step("logs", async () => {
       const logs = new LogsPage(page);
@@ -167,7 +178,8 @@ test("two tabs keep their own runs, and lose none of each other's scenes or prog
     await expect(scenes.undo).toBeVisible();
     await addScene(other);
     await expect(scenes.rows).toHaveCount(1);
-    await expect(scenes.undo, "Undo would discard the other tab's scene").toHaveCount(0);
+    await scenes.undo.click();
+    await expect(scenes.rows, "Undo keeps the other tab's scene").toHaveCount(2);
   });
   await test.step("progress, while one tab's is unsaved", async () => {
     const review = new PracticePage(page);
@@ -176,6 +188,7 @@ test("two tabs keep their own runs, and lose none of each other's scenes or prog
     await goToRoute(page, "#/learn/trainer");
     await reload(page);
     await expect(review.unsavedWarning).toBeVisible();
+    expect(await asksBeforeLeaving(page), "after a reload").toBe(true);
     await freeLocalStorage(page);
     await missQuestion(other, "split-brain");
     await expect(review.totals("Interview")).toHaveText(["2", "0", "2"]);

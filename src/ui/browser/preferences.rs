@@ -3,7 +3,8 @@
 use super::media::prefers_dark;
 use super::reactive::render_effect;
 use super::storage::{Area, storage_key};
-use super::{dom, listeners};
+use super::{dom, history, listeners};
+use conclave_formats::url::PageKind;
 use conclave_render::Theme;
 use leptos::prelude::*;
 
@@ -22,6 +23,8 @@ pub struct Preferences {
 
 const THEME_KEY: &str = storage_key!("theme");
 const SHORTCUTS_KEY: &str = storage_key!("letters");
+/// Set in session storage while the user has presentation mode on.
+const PRESENTATION_KEY: &str = storage_key!("presenting");
 
 impl Preferences {
     /// Loads the saved preferences. `theme` and `presentation` come from the URL and take precedence.
@@ -30,7 +33,7 @@ impl Preferences {
         let stored = Area::Local.get(THEME_KEY).and_then(|name| Theme::from_name(&name));
         let (theme, set_theme) = signal(theme.or(stored).unwrap_or(Theme::Auto));
         let (shortcuts, set_shortcuts) = signal(false);
-        let (presentation, set_presentation) = signal(presentation);
+        let (presentation, set_presentation) = signal(resume_presentation() || presentation);
         let preferences = Preferences {
             theme,
             single_key_shortcuts: shortcuts,
@@ -69,6 +72,11 @@ impl Preferences {
     /// Enters or leaves presentation mode.
     pub fn present(&self, is_on: bool) {
         self.set_presentation.set(is_on);
+        if is_on {
+            Area::Session.set(PRESENTATION_KEY, "1");
+        } else {
+            Area::Session.remove(PRESENTATION_KEY);
+        }
     }
 
     pub fn set_single_key_shortcuts(&self, enabled: bool) {
@@ -103,4 +111,16 @@ impl Preferences {
         }
         render_effect(move || dom::set_root_attribute("data-theme", if self.is_dark() { "dark" } else { "light" }));
     }
+}
+
+/// Whether the page was reloaded in presentation mode. Opening another page ends that mode.
+fn resume_presentation() -> bool {
+    // An embed shares the session storage of its host's tab.
+    if history::current_page() == PageKind::Embed {
+        return false;
+    }
+    if !history::is_first_page() || !history::is_reload_or_return() {
+        Area::Session.remove(PRESENTATION_KEY);
+    }
+    Area::Session.get(PRESENTATION_KEY).is_some()
 }

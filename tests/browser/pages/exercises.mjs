@@ -22,6 +22,7 @@ export class ExercisePage extends LearnPage {
   verdictTitle = this.verdict.getByRole("heading", { level: 2 });
   answerLink = this.verdict.getByRole("textbox", { name: "Answer link" });
   submittedActions = this.main.locator(".answer-actions").getByRole("listitem");
+  otherVersions = this.main.locator(".other-versions").getByRole("button");
   tryExercise = this.link("Try this exercise");
 
   forTeachers = this.main.getByText("For teachers", { exact: true });

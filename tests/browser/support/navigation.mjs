@@ -25,3 +25,8 @@ export function storedItem(page, key) {
 export async function reload(page) {
   await Promise.all([page.waitForEvent("load"), page.evaluate(() => void setTimeout(() => location.reload()))]);
 }
+
+/** Whether the browser asks before it leaves the page. The user stays either way. */
+export function asksBeforeLeaving(page) {
+  return page.evaluate(() => !dispatchEvent(new Event("beforeunload", { cancelable: true })));
+}

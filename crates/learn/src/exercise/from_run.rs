@@ -6,7 +6,7 @@ use super::goal::{Criterion, Goal};
 use super::grading::Exercise;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{Recording, UserAction, last_action_time};
-use conclave_engine::sim::{Initiator, Micros, SECOND};
+use conclave_engine::sim::{Fault, Initiator, Micros, SECOND};
 
 /// Extra time to simulate after the last timed action, so that script entries waiting on a condition can fire.
 const SCRIPT_GRACE_PERIOD: Micros = 30 * SECOND;
@@ -32,6 +32,20 @@ fn script_faults_to_user_actions(run: &Recording) -> Recording {
     run
 }
 
+/// The actions that the step list needs, if the user made `run` step by step.
+fn step_actions(run: &Recording) -> Vec<&'static str> {
+    let has = |is_kind: fn(&Fault) -> bool| run.actions.iter().any(|action| is_kind(&action.fault));
+    // A message can also be dropped while the run plays.
+    if !has(|fault| fault.chooses_event() && !matches!(fault, Fault::Drop(_))) {
+        return Vec::new();
+    }
+    let mut names = vec!["deliver", "hold", "flush"];
+    if has(|fault| matches!(fault, Fault::TimeoutNow(_) | Fault::Expire(_))) {
+        names.extend(["timeout_now", "expire"]);
+    }
+    names
+}
+
 impl Exercise {
     /// Creates an exercise with no goal whose solution is the run's user actions. If the user injected no faults, the
     /// script's faults are used.
@@ -43,7 +57,8 @@ impl Exercise {
         base.clear_figure();
         let faults = run.actions.iter().map(|action| &action.fault).filter(|action| is_fault(action));
         let mut allow: Vec<Allowance> = Vec::new();
-        for name in faults.clone().map(|action| allowance_name(action, base.algorithm)) {
+        let used = faults.clone().map(|action| allowance_name(action, base.algorithm));
+        for name in used.chain(step_actions(run).into_iter().map(String::from)) {
             if !allow.iter().any(|allowance| allowance.name == name) {
                 allow.push(Allowance { name, max: None });
             }

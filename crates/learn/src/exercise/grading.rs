@@ -72,6 +72,20 @@ impl Exercise {
         Some(Recording { scenario: self.base.clone(), actions: self.solution.clone()? })
     }
 
+    pub fn is_reference_solution(&self, run: &Recording) -> bool {
+        self.solution.as_ref() == Some(&run.actions) && !run.actions.is_empty()
+    }
+
+    /// Whether students solve the exercise with the step list, which is the only control that can `hold` messages.
+    pub fn is_step_by_step(&self) -> bool {
+        self.is_listed(Fault::Hold(0).id())
+    }
+
+    /// Whether the run waits for the student. A scripted event would otherwise pass while they are reading the task.
+    pub fn starts_paused(&self) -> bool {
+        self.is_step_by_step() || !self.base.script.is_empty()
+    }
+
     /// The simulated time at which a submission is graded. Script entries with `after` or `when` can extend the run.
     pub fn end_time(&self, submission: &Recording) -> Micros {
         Deadline::new(self.until, submission).time().min(MAX_DURATION + SETTLE_TIME)
@@ -141,6 +155,10 @@ impl Exercise {
 
     /// Why the student may not take the actions that turn the run `before` into `after`. `None` if they break no rule.
     pub fn refusal(&self, before: &Recording, after: &Recording) -> Option<String> {
+        let added = after.actions.iter().skip(before.actions.len());
+        if self.is_step_by_step() && added.filter(|action| matches!(action.fault, Fault::TimeoutNow(_))).count() > 1 {
+            return Some(t!("exercise-refused-in-steps").into());
+        }
         let diff = diff_setup(&self.base, &after.scenario).unwrap_or_default();
         let known = self.excesses(before, &diff);
         let excess = self.excesses(after, &diff).into_iter().find(|excess| !known.contains(excess))?;
@@ -156,7 +174,7 @@ impl Exercise {
         let actions = all_actions(submission, &diff.entries)
             .filter(|&action| is_fault(action) || self.is_listed(&allowance_name(action, algorithm)));
         let names: Vec<String> =
-            actions.map(|action| allowance_name(action, algorithm)).chain(diff.settings.iter().cloned()).collect();
+            actions.map(|action| self.counted_as(action)).chain(diff.settings.iter().cloned()).collect();
         names
             .iter()
             .filter_map(|name| {
@@ -174,7 +192,17 @@ impl Exercise {
             .collect()
     }
 
-    /// Whether students may inject this fault at least once.
+    /// The entry of `allow` that `action` uses. Isolating a node is a partition, unless it has an entry of its own.
+    fn counted_as(&self, action: &Fault) -> String {
+        let name = allowance_name(action, self.base.algorithm);
+        let partition = Fault::Partition(Vec::new()).id();
+        if matches!(action, Fault::Isolate(_)) && !self.is_listed(&name) && self.is_listed(partition) {
+            return partition.into();
+        }
+        name
+    }
+
+    /// Whether students may inject this fault at least once, under its own name.
     pub fn allows(&self, fault: &Fault) -> bool {
         let name = allowance_name(fault, self.base.algorithm);
         let is_allowed = |allowance: &Allowance| allowance.name == name && allowance.max != Some(0);

@@ -65,7 +65,6 @@ impl ProgressTracker {
         if outcome == Outcome::Solved {
             states.fill(ClauseState::Reached);
         }
-        let is_reference_solution = exercise.solution.as_ref() == Some(&run.actions) && !run.actions.is_empty();
-        Progress { states, faults, outcome, is_reference_solution }
+        Progress { states, faults, outcome, is_reference_solution: exercise.is_reference_solution(run) }
     }
 }

@@ -16,4 +16,4 @@ pub use scene::{
     MAX_MINUTES, MAX_NOTES_CHARS, MAX_SCENES, MAX_TEXT_CHARS, MAX_TITLE_CHARS, MAX_URL_BYTES, PlannedTime, Scene,
     Scenes,
 };
-pub use serialize::append_scene;
+pub use serialize::{append_scene, with_concurrent_scenes};

@@ -74,8 +74,30 @@ impl Scenes {
 /// Appends a scene to a scenes file and returns the new text and scene count, or `None` if `Scenes::to_json` did not
 /// write the file. This edits the text without parsing it, because the protocols that the file uses may not be loaded.
 pub fn append_scene(text: &str, scene: &Scene) -> Option<(String, usize)> {
+    append_line(text, &to_json_line(&scene.to_document(false)))
+}
+
+/// Adds to `own` the scenes that another tab added or edited when it turned `base` into `theirs`. All three are scenes
+/// files, which this doesn't parse either.
+pub fn with_concurrent_scenes(own: &str, base: &str, theirs: &str) -> String {
+    let known: Vec<&str> = scene_lines(own).chain(scene_lines(base)).collect();
+    let mut merged = own.to_owned();
+    for line in scene_lines(theirs).filter(|line| !known.contains(line)) {
+        if let Some((longer, _)) = append_line(&merged, line) {
+            merged = longer;
+        }
+    }
+    merged
+}
+
+fn scene_lines(text: &str) -> impl Iterator<Item = &str> {
+    let lines = text.lines().filter(|line| line.starts_with(&SCENE_LINE_PREFIX[1..]));
+    lines.map(|line| line.trim_start().trim_end_matches(','))
+}
+
+fn append_line(text: &str, line: &str) -> Option<(String, usize)> {
     let head = text.strip_suffix(FILE_SUFFIX)?;
     let count = head.matches(SCENE_LINE_PREFIX).count();
     let comma = if count > 0 { "," } else { "" };
-    Some((format!("{head}{comma}\n    {}{FILE_SUFFIX}", to_json_line(&scene.to_document(false))), count + 1))
+    Some((format!("{head}{comma}\n    {line}{FILE_SUFFIX}"), count + 1))
 }

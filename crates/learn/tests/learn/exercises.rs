@@ -1,6 +1,7 @@
 //! Every exercise is solved at par by its reference solution, and none is solved by doing nothing.
 #![allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads asset files and prints results")]
 
+use conclave_engine::playback::UserAction;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::sim::{Fault, MILLISECOND, SECOND, Target, Value};
 use conclave_formats::document::parse_scenario;
@@ -170,4 +171,36 @@ fn an_answer_whose_link_reads_fencing_as_auto_has_not_changed_it() {
     let text = format!("{{ base: {}] }}, allow: [pause, resume], goal: store corrupted }}", run("auto"));
     let answer = parse_scenario(&format!("{}, {faults}] }}", run("on"))).expect("a valid scenario");
     assert_eq!(parse_exercise(&text).expect("a valid exercise").grade(&answer).failure, None);
+}
+
+#[test]
+fn isolating_a_node_counts_as_a_partition_unless_it_is_listed() {
+    let isolating = load_exercise("two-leaders").solution_run().expect("a solution");
+    let failure = |allow: &str| {
+        let allow = parse_exercise(&format!("{{ base: {{ algorithm: raft }}, allow: {allow}, goal: two leaders }}"));
+        let exercise = Exercise { allow: allow.expect("a valid exercise").allow, ..load_exercise("two-leaders") };
+        let mut run = isolating.clone();
+        run.actions[0].fault = Fault::Isolate(Target::Leader);
+        exercise.grade(&run).failure
+    };
+    assert_eq!(failure("{ partition: 1 }"), None);
+    for allow in ["{ partition: 0 }", "{ partition: 1, isolate: 0 }", "crash"] {
+        assert!(failure(allow).is_some(), "{allow}");
+    }
+}
+
+#[test]
+fn an_exercise_that_was_made_step_by_step_is_solved_that_way() {
+    let mut run = parse_scenario("{ algorithm: raft, nodes: 5 }").expect("a run");
+    let action = |fault| UserAction { at: 0, after_steps: 0, fault };
+    let untouched = run.clone();
+    run.actions = vec![action(Fault::TimeoutNow(Target::Leader)); 2];
+    let all_at_once = run.clone();
+    assert!(!Exercise::from_run(&run).is_step_by_step());
+    run.actions.push(action(Fault::Flush(Target::Leader)));
+    let payload = Exercise::from_run(&run).with_goals(&["split vote"]).to_url_payload();
+    let handout = parse_exercise(&Exercise::decode_url_payload(&payload).expect("a payload")).expect("an exercise");
+    assert!(handout.is_step_by_step() && handout.starts_paused());
+    assert!(handout.refusal(&untouched, &all_at_once).is_some());
+    assert_eq!(handout.refusal(&all_at_once, &run), None);
 }

@@ -22,6 +22,8 @@ enum Phase {
 
 pub struct Grading {
     setup: GradingSetup,
+    /// The setup before its file was closed or replaced.
+    previous: Option<GradingSetup>,
     revision: u32,
     reader: Option<SourceReader>,
     phase: Phase,
@@ -32,6 +34,7 @@ impl Grading {
     pub fn new(library: Library) -> Grading {
         Grading {
             setup: GradingSetup::new(library),
+            previous: None,
             revision: 0,
             reader: None,
             phase: Phase::Waiting,
@@ -104,6 +107,7 @@ impl Grading {
         if source.sheets.iter().all(|sheet| sheet.student_count() == 0) {
             self.reject(&source.name, &OpenError::Empty);
         } else {
+            self.set_aside();
             self.change(|setup| setup.open(source));
         }
         false
@@ -116,7 +120,38 @@ impl Grading {
     pub fn close(&mut self) {
         self.reader = None;
         self.error.clear();
+        self.set_aside();
         self.change(GradingSetup::close);
+    }
+
+    fn set_aside(&mut self) {
+        if self.has_own_source() {
+            self.previous = Some(self.setup.clone());
+        }
+    }
+
+    /// Whether the teacher's own answers are open, rather than the sample or nothing.
+    pub fn has_own_source(&self) -> bool {
+        self.setup.source().is_some_and(|source| !source.is_sample)
+    }
+
+    /// The name of the file that was last closed or replaced.
+    pub fn previous_name(&self) -> Option<String> {
+        Some(self.previous.as_ref()?.source()?.name.clone())
+    }
+
+    /// Returns to that file, with the teacher's choices. The open file takes its place.
+    pub fn reopen_previous(&mut self) {
+        let Some(previous) = self.previous.take() else { return };
+        self.set_aside();
+        self.change(|setup| *setup = previous);
+    }
+
+    /// Abandons any reading or grading in progress, so that a later page can continue with the same setup.
+    pub fn suspend(&mut self) {
+        self.reader = None;
+        self.error.clear();
+        self.restart();
     }
 
     /// Like [`GradingSetup::use_exercise`].

@@ -30,6 +30,13 @@ impl OpenRun {
         self.step_mode.is_offered = true;
     }
 
+    /// Takes back `offer_steps`, and stops going step by step.
+    pub fn withdraw_steps(&mut self) {
+        if self.step_mode.is_offered {
+            self.step_mode = StepMode::default();
+        }
+    }
+
     /// Starts or stops going step by step. Starting pauses the run.
     pub fn set_stepping(&mut self, is_on: bool) {
         if is_on {

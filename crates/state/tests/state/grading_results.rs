@@ -103,3 +103,18 @@ fn closing_abandons_the_file_that_is_being_read() {
     grading.close();
     assert_eq!(outcomes(&mut grading), None);
 }
+
+#[test]
+fn a_closed_or_replaced_file_returns_with_the_teachers_choices() {
+    let mut grading = reading(class());
+    let expected = outcomes(&mut grading);
+    grading.change(|setup| setup.choose_name_column(0, Some(1)));
+    grading.close();
+    grading.start_reading("other.csv", false, Ok(format!("Name,Link\nCy,{WRONG}").into_bytes()));
+    outcomes(&mut grading);
+    grading.reopen_previous();
+    assert_eq!(grading.setup().name_columns(), Some(vec![1]));
+    assert_eq!(grading.previous_name().as_deref(), Some("other.csv"));
+    grading.suspend();
+    assert_eq!(outcomes(&mut grading), expected);
+}

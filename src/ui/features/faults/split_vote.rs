@@ -2,6 +2,7 @@
 
 use crate::ui::session::Session;
 use conclave_engine::sim::{Fault, Node, Target};
+use conclave_render::picture::Gesture;
 use conclave_text::t;
 
 /// Expires the election timeout of every running non-leader voter at once, so that each votes for itself.
@@ -13,5 +14,6 @@ pub fn force_split_vote(session: Session) {
     if candidates.is_empty() {
         return session.show_notice(t!("faults-no-candidates").into());
     }
-    candidates.into_iter().for_each(|process| session.apply_action(Fault::TimeoutNow(Target::Process(process))));
+    let timeouts = candidates.into_iter().map(|process| Fault::TimeoutNow(Target::Process(process)));
+    session.apply_own_gesture(&Gesture::Apply(timeouts.collect()));
 }

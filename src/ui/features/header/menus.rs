@@ -35,13 +35,16 @@ pub fn HeaderMenus(session: Option<Session>, lesson: Option<LessonMoment>) -> im
     }
 }
 
-/// On the Play page, these links apply to the open run instead of replacing it.
+/// Where the page has the tool, its link applies to the open run instead of replacing it.
 fn teaching_tools(session: Option<Session>) -> impl IntoView {
     let overlays = Overlays::from_context();
     let link = move |tool: TeachingTool, name: &'static str, description: &'static str| {
         let on_click = move |event: MouseEvent| {
             let opens_tab = event.ctrl_key() || event.meta_key() || event.shift_key();
-            let Some(session) = session.filter(|session| session.offers_steps() && !opens_tab) else { return };
+            let is_on_page = tool == TeachingTool::Steps || history::current_page() == PageKind::Play;
+            let Some(session) = session.filter(|session| is_on_page && session.offers_steps() && !opens_tab) else {
+                return;
+            };
             event.prevent_default();
             match tool {
                 TeachingTool::Steps => session.enter_steps(),

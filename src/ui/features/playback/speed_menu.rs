@@ -24,8 +24,8 @@ pub fn SpeedSelect(session: Session) -> impl IntoView {
             Err(_) => {}
         }
     };
-    let offers_steps = session.offers_steps();
-    let shows_steps = move || offers_steps && stepping.get();
+    let offers_steps = session.steps_offered();
+    let shows_steps = move || offers_steps.get() && stepping.get();
     // Only the Play page has both this control and slow motion.
     let has_auto = history::current_page() == PageKind::Play;
     let speed = Memo::new(move |_| (!has_auto || session.is_speed_fixed().get()).then(|| session.speed().get()));
@@ -40,7 +40,7 @@ pub fn SpeedSelect(session: Session) -> impl IntoView {
     view! {
         <select class="pick speed" aria-label=t!("playback-speed") title=tooltip on:change=on_change>
             {has_auto.then(|| view! { <option value="auto" prop:selected=move || !shows_steps() && speed.get().is_none()>{t!("playback-speed-auto")}</option> })}
-            {offers_steps.then(|| view! { <option value="steps" prop:selected=shows_steps>{t!("playback-step-by-step")}</option> })}
+            {move || offers_steps.get().then(|| view! { <option value="steps" prop:selected=shows_steps>{t!("playback-step-by-step")}</option> })}
             <For each=move || menu_speeds(speed.get()) key=|&index| index children=option/>
         </select>
     }

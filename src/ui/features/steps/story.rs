@@ -1,6 +1,5 @@
 //! Explains the current step, in place of the headline.
 
-use crate::ui::features::cluster_setup::election_cases::LazyElectionCases;
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::why::buttons::WhyEventButton;
@@ -74,7 +73,6 @@ pub fn StepStoryView(session: Session) -> impl IntoView {
                 <button class="linkish" hidden=move || !can_replay() on:click=move |_| session.replay_steps()>{t!("steps-replay")}</button>
                 {move || other_runs.get().into_iter().map(run_button).collect_view()}
             </p>
-            <LazyElectionCases session/>
         </div>
         <p class="step-status" class:alarming=move || is_alarming(headline)>
             {move || session.with_sim_tracked(|sim| describe_standing(&session.words(), sim))}

@@ -25,6 +25,7 @@ mod route;
 mod scenes;
 mod stage_pane;
 mod stage_toggle;
+mod steps;
 mod tab_title;
 mod teachers;
 mod trade_offs;

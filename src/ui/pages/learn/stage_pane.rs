@@ -4,6 +4,7 @@ use super::exercises::toolbar::LearnActionBar;
 use super::lesson::player::LessonPlayer;
 use super::lesson::step_navigation::FreePlayButton;
 use super::lesson::step_scrubber::StepScrubber;
+use super::steps::LearnSteps;
 use crate::ui::browser::history;
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::features::headline::is_alarming;
@@ -68,6 +69,7 @@ pub fn StagePane(
                     </div>
                 </div>
                 <SessionStage session signals mode=StageMode::from_locked(locked)/>
+                <LearnSteps player stage=signals locked/>
                 <Show when=move || !locked && is_free_play()><LearnActionBar session/></Show>
             </div>
             <Show when=move || has_stage.get()>

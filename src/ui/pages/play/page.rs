@@ -223,7 +223,7 @@ chunk! { controls:
             }
             .into_any(),
             Region::Actions => view! {
-                <Lazy when=shows_steps load=move || load_step_panels(session, stage) on_error=Callback::new(move |()| session.set_stepping(false))/>
+                <Lazy when=shows_steps load=move || load_step_panels(session, stage, true) on_error=Callback::new(move |()| session.set_stepping(false))/>
                 <FaultBar session follows_writes=true/>
                 <WriteLayer session signals=stage/>
             }

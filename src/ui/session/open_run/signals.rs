@@ -40,6 +40,7 @@ pub struct Signals {
     playing: Published<bool>,
     hold: Published<Option<Hold>>,
     stepping: Published<bool>,
+    steps_offered: Published<bool>,
     speed: Published<usize>,
     is_speed_fixed: Published<bool>,
     is_slowed: Published<bool>,
@@ -64,6 +65,7 @@ impl Signals {
             playing: Published::new(run.is_playing()),
             hold: Published::new(None),
             stepping: Published::new(false),
+            steps_offered: Published::new(false),
             speed: Published::new(run.speed()),
             is_speed_fixed: Published::new(false),
             is_slowed: Published::new(false),
@@ -85,6 +87,7 @@ impl Signals {
     pub fn publish_playback(&self, run: &OpenRun, update: &Update) {
         self.hold.set_if_changed(run.hold());
         self.stepping.set_if_changed(run.is_stepping());
+        self.steps_offered.set_if_changed(run.offers_steps());
         self.is_slowed.set_if_changed(run.is_slowed());
         self.fast_forward.set_if_changed(run.fast_forward());
         if update.sets_playing {
@@ -146,6 +149,10 @@ impl Session {
     /// Whether the user is going step by step, or playback is showing such steps.
     pub fn stepping(self) -> ReadSignal<bool> {
         self.state().signals.stepping.reader
+    }
+
+    pub fn steps_offered(self) -> ReadSignal<bool> {
+        self.state().signals.steps_offered.reader
     }
 
     /// The playback speed, as an index into the `SPEEDS` table of simulated-to-real-time ratios.

@@ -1,6 +1,7 @@
 //! The exercise editor. A teacher starts from a run that solves the exercise and selects the goals.
 
-use super::page::start_free_play;
+use super::editor_state::EditorState;
+use super::unfinished_list::describe;
 use crate::ui::browser::history::app_base_url;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
@@ -10,6 +11,7 @@ use conclave_engine::playback::Recording;
 use conclave_formats::url::LearnPage;
 use conclave_learn::exercise::submission::parse_submission;
 use conclave_learn::exercise::{Criterion, Exercise, Goal};
+use conclave_state::unfinished::encode_run;
 use conclave_text::messages::exercise_goals::to_sentence;
 use conclave_text::messages::exercise_page;
 use conclave_text::t;
@@ -17,48 +19,37 @@ use leptos::prelude::*;
 
 #[component]
 pub fn NewExercisePage(run: String, player: LessonPlayer) -> impl IntoView {
-    let homework_url = LearnPage::Homework(run.clone()).to_fragment();
-    render_loaded(load_local(move || parse_submission(&run)), move |run| {
-        view! { <ExerciseEditor run player homework_url=homework_url.clone()/> }.into_any()
+    render_loaded(load_local(move || parse_submission(&run)), move |first_run| {
+        view! { <ExerciseEditor first_run player/> }.into_any()
     })
 }
 
 #[component]
-fn ExerciseEditor(run: Recording, player: LessonPlayer, homework_url: String) -> impl IntoView {
+fn ExerciseEditor(first_run: Recording, player: LessonPlayer) -> impl IntoView {
     let session = player.session();
-    let draft = Exercise::from_run(&run);
-    let goals = draft.suggested_goals();
-    let has_goals = !goals.is_empty();
-    let selected = RwSignal::new(goals.first().copied().into_iter().collect::<Vec<&'static str>>());
-    let title = RwSignal::new(draft.title.clone());
-    let description = RwSignal::new(String::new());
-    let (own_faults, limit_text) = (draft.par.unwrap_or_default(), RwSignal::new(String::new()));
-    // `None` if the text is neither empty nor a limit that the solution keeps to.
-    let limit = Memo::new(move |_| match limit_text.get().trim() {
-        "" => Some(None),
-        text => text.parse::<u32>().ok().filter(|&limit| limit >= own_faults).map(Some),
-    });
-    let limit_hint = move || match limit.get() {
-        Some(_) => t!("exercise-new-limit-hint", faults = t!("exercise-fault-count", count = own_faults)),
-        None => t!("exercise-new-limit-invalid", count = own_faults),
+    let state = EditorState::open(first_run, player);
+    let EditorState { run, form, kept, .. } = state;
+    let draft = Memo::new(move |_| run.with(Exercise::from_run));
+    let goals = Memo::new(move |_| draft.read().suggested_goals());
+    let has_goals = move || !goals.read().is_empty();
+    let selected = Memo::new(move |_| form.read().chosen_goals(&goals.read()));
+    let has_valid_limit = Memo::new(move |_| form.read().has_valid_limit(&draft.read()));
+    let limit_hint = move || {
+        let count = draft.read().par.unwrap_or_default();
+        if has_valid_limit.get() {
+            t!("exercise-new-limit-hint", faults = t!("exercise-fault-count", count))
+        } else {
+            t!("exercise-new-limit-invalid", count)
+        }
     };
-    let draft = StoredValue::new(draft);
-    Effect::new(move |_| start_free_play(player, run.clone(), draft.with_value(|draft| draft.until)));
-    let exercise = move || {
-        let mut exercise = selected.with(|selected| draft.with_value(|draft| draft.clone().with_goals(selected)));
-        (exercise.title, exercise.about) = (title.get(), description.get());
-        exercise.with_fault_limit(limit.get().flatten())
-    };
+    let exercise = move || form.read().to_exercise(&draft.read(), &goals.read());
+    let homework_url = move || LearnPage::Homework(run.with(encode_run)).to_fragment();
+    let on_open_version = Callback::new(move |version| state.switch_to(version));
     let render_goal = move |goal: &'static str| {
         let clauses = Goal::parse(goal).unwrap_or_default();
         let text: String =
             clauses.iter().map(|clause| to_sentence(&Criterion::describe_alternatives(clause))).collect();
-        let toggle = move |_| {
-            selected.update(|selected| match selected.iter().position(|other| *other == goal) {
-                Some(index) => drop(selected.remove(index)),
-                None => selected.push(goal),
-            });
-        };
+        let toggle = move |_| form.update(|form| form.toggle_goal(goal, &goals.read_untracked()));
         let is_selected = move || selected.with(|selected| selected.contains(&goal));
         view! { <li><label class="point"><input type="checkbox" prop:checked=is_selected on:change=toggle/><span>{text}</span></label></li> }
     };
@@ -67,22 +58,22 @@ fn ExerciseEditor(run: Recording, player: LessonPlayer, homework_url: String) ->
     let grading_fragment = move || format!("#/learn/grade?e={}", payload.get());
     let grading_link = Signal::derive(move || app_base_url() + &grading_fragment());
     let on_export = move |_| save_file(session, exercise_page::FILE_NAME, &exercise().to_json(), "application/json");
-    let is_complete = move || selected.with(|selected| !selected.is_empty()) && limit.get().is_some();
+    let is_complete = move || selected.with(|selected| !selected.is_empty()) && has_valid_limit.get();
     view! {
         <article class="learn-column exercise">
             <p class="crumb"><a href="#/learn/exercises">{t!("exercise-all")}</a></p>
             <h1>{t!("exercise-new")}</h1>
-            <p>{if has_goals { t!("exercise-new-how") } else { t!("exercise-new-no-goals") }}</p>
-            {(!has_goals).then(|| view! { <p class="go"><a class="btn primary" href=homework_url>{t!("homework-create")}</a></p> })}
-            <div class="made" class:away=!has_goals>
+            <p>{move || if has_goals() { t!("exercise-new-how") } else { t!("exercise-new-no-goals") }}</p>
+            <Show when=move || !has_goals()><p class="go"><a class="btn primary" href=homework_url>{t!("homework-create")}</a></p></Show>
+            <div class="made" class:away=move || !has_goals()>
                 <label class="field"><span class="field-name">{t!("exercise-new-title")}</span>
-                    <input class="pick" type="text" maxlength="80" prop:value=title on:input=move |event| title.set(event_target_value(&event))/>
+                    <input class="pick" type="text" maxlength="80" prop:value=move || form.read().title.clone() on:input=move |event| form.write().title = event_target_value(&event)/>
                 </label>
                 <label class="field"><span class="field-name">{t!("exercise-new-instructions")}</span>
-                    <textarea rows="3" maxlength="600" prop:value=description on:input=move |event| description.set(event_target_value(&event))></textarea>
+                    <textarea rows="3" maxlength="600" prop:value=move || form.read().instructions.clone() on:input=move |event| form.write().instructions = event_target_value(&event)></textarea>
                 </label>
                 <h2>{t!("exercise-new-goals")}</h2>
-                <ul class="points">{goals.into_iter().map(render_goal).collect_view()}</ul>
+                <ul class="points">{move || goals.get().into_iter().map(render_goal).collect_view()}</ul>
                 <label class="field"><span class="field-name">{t!("exercise-new-limit")}</span>
                     <input
                         class="pick"
@@ -90,11 +81,12 @@ fn ExerciseEditor(run: Recording, player: LessonPlayer, homework_url: String) ->
                         inputmode="numeric"
                         placeholder=t!("exercise-new-no-limit")
                         aria-describedby="fault-limit-hint"
-                        aria-invalid=move || limit.get().is_none().to_string()
-                        on:input=move |event| limit_text.set(event_target_value(&event))
+                        aria-invalid=move || (!has_valid_limit.get()).to_string()
+                        prop:value=move || form.read().limit.clone()
+                        on:input=move |event| form.write().limit = event_target_value(&event)
                     />
                 </label>
-                <p id="fault-limit-hint" class="hint" class:wrong=move || limit.get().is_none() aria-live="polite">{limit_hint}</p>
+                <p id="fault-limit-hint" class="hint" class:wrong=move || !has_valid_limit.get() aria-live="polite">{limit_hint}</p>
                 <div class:away=move || !is_complete()>
                     <h2>{t!("exercise-share")}</h2>
                     <p>{t!("exercise-share-how")}</p>
@@ -108,6 +100,7 @@ fn ExerciseEditor(run: Recording, player: LessonPlayer, homework_url: String) ->
                     </p>
                 </div>
             </div>
+            {kept.render_status(t!("exercise-other-versions"), describe, on_open_version)}
         </article>
     }
 }

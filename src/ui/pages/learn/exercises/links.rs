@@ -2,6 +2,7 @@
 
 use super::page::progress_key;
 use crate::ui::browser::history::app_base_url;
+use crate::ui::browser::storage::{storage_key, tab_work};
 use crate::ui::pages::learn::content_loader::{LoadState, fetch};
 use crate::ui::pages::learn::trainer::storage;
 use crate::ui::widgets::copy_button::CopyField;
@@ -48,13 +49,14 @@ pub fn NextStep(id: Option<String>, is_solved: Memo<bool>) -> impl IntoView {
 /// A collapsed section with the links that hand out and grade a built-in exercise.
 #[component]
 pub fn ForTeachers(id: String) -> impl IntoView {
-    let seed_text = RwSignal::new(String::new());
+    let seed_text = tab_work::field([storage_key!("exercise-seed."), &id].concat(), "");
+    let has_seed = !seed_text.read_untracked().is_empty();
     let seed = move || seed_text.with(|text| text.trim().parse::<u64>().ok());
     let is_invalid = move || seed().is_none() && seed_text.with(|text| !text.trim().is_empty());
     let grading_url = format!("#/learn/grade?exercise={id}");
     let link = Signal::derive(move || app_base_url() + &LearnPage::Exercise(id.clone(), seed()).to_fragment());
     view! {
-        <details class="for-teachers">
+        <details class="for-teachers" open=has_seed>
             <summary>{t!("exercise-for-teachers")}</summary>
             <p>{t!("exercise-hand-out-how")}</p>
             <CopyField text=link label=t!("exercise-share-link") rows=1/>
@@ -65,6 +67,7 @@ pub fn ForTeachers(id: String) -> impl IntoView {
                     type="text"
                     inputmode="numeric"
                     aria-invalid=move || is_invalid().to_string()
+                    prop:value=seed_text
                     on:input=move |event| seed_text.set(event_target_value(&event))
                 />
             </label>

@@ -1,6 +1,8 @@
 //! The list of built-in exercises by difficulty, and the form that starts a custom one.
 
 use super::links::was_solved;
+use super::unfinished_list::UnfinishedExercises;
+use crate::ui::browser::storage::{storage_key, tab_work};
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
 use crate::ui::pages::learn::trainer::storage;
 use conclave_formats::link::ShareLink;
@@ -43,6 +45,7 @@ pub fn ExerciseListPage() -> impl IntoView {
                 <h2>{t!("exercise-create-heading")}</h2>
                 <p>{t!("exercise-create-how")}</p>
                 <CreateFromLinkForm/>
+                <UnfinishedExercises/>
             </div>
         }
         .into_any()
@@ -53,7 +56,7 @@ pub fn ExerciseListPage() -> impl IntoView {
 #[component]
 fn CreateFromLinkForm() -> impl IntoView {
     let error = RwSignal::new(String::new());
-    let text = RwSignal::new(String::new());
+    let text = tab_work::field(storage_key!("exercise-run-link").into(), "");
     let on_submit = move |event: web_sys::SubmitEvent| {
         event.prevent_default();
         match submission::parse_submission(&text.get_untracked()) {
@@ -67,7 +70,7 @@ fn CreateFromLinkForm() -> impl IntoView {
     view! {
         <form class="from-link" on:submit=on_submit>
             <label class="field"><span class="field-name">{t!("exercise-create-link")}</span>
-                <input type="text" class="pick" autocomplete="off" spellcheck="false" on:input=move |event| text.set(event_target_value(&event))/>
+                <input type="text" class="pick" autocomplete="off" spellcheck="false" prop:value=text on:input=move |event| text.set(event_target_value(&event))/>
             </label>
             <button class="btn" type="submit" data-act="Make">{t!("exercise-create")}</button>
             <p role="alert">{error}</p>

@@ -1,9 +1,10 @@
 //! The page for one exercise: task, goal checklist, allowed actions, hints and the answer link.
 
 use super::answer::AnswerView;
+use super::attempt::Attempt;
 use super::feedback::Feedback;
 use super::goal_progress::{GoalList, track_progress};
-use super::links::{ForTeachers, HandIn, NextStep};
+use super::links::{ForTeachers, HandIn, NextStep, was_solved};
 use super::toolbar::ActiveExercise;
 use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::app_base_url;
@@ -11,7 +12,7 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::pages::learn::content_loader::{fetch, load_local, render_loaded};
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::trainer::storage;
-use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::playback::Recording;
 use conclave_engine::sim::{Micros, SECOND};
 use conclave_formats::url::LearnPage;
 use conclave_learn::exercise::{Allowance, Criterion, Exercise, Outcome, parse_exercise};
@@ -81,51 +82,25 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: 
     let id = if let LearnPage::Exercise(id, _) = &page { Some(id.clone()) } else { None };
     let (task, allowed) = (render_task(&exercise), render_allowed(&exercise));
     let (par, hints, has_solution) = (exercise.par, exercise.hints.clone(), exercise.solution.is_some());
-    // A scripted event would otherwise pass while the student is still reading the task.
-    let starts_paused = !exercise.base.script.is_empty();
+    let has_script = !exercise.base.script.is_empty();
     ActiveExercise::activate(&exercise);
     let exercise = StoredValue::new(exercise);
     session.limit_gestures(Box::new(move |before, after| exercise.read_value().refusal(before, after)));
-    let play = move |run: Recording| {
-        let end = exercise.with_value(|exercise| exercise.end_time(&run));
-        start_free_play(player, run, end);
-    };
-    // The student's run and how far it had played, set aside while the solution is shown.
-    let own_run = RwSignal::new(None::<(Recording, Micros)>);
-    let has_own_run = move || own_run.with(Option::is_some);
-    let restart = move || {
-        own_run.set(None);
-        play(exercise.with_value(|exercise| exercise.baseline_run(seed)));
-        if starts_paused {
-            session.set_playing(false);
-        }
-    };
-    // Start in an effect, because navigating to a page resets the player.
-    Effect::new(move |_| restart());
+    let attempt = Attempt::open(player, &page, exercise, seed);
     let progress = track_progress(session, exercise);
+    attempt.save_changes(progress);
     let is_reference = Memo::new(move |_| progress.with(|progress| progress.is_reference_solution));
     let is_solved =
         Memo::new(move |_| progress.with(|progress| progress.outcome == Outcome::Solved) && !is_reference.get());
-    let key = id.as_deref().map(progress_key);
+    // Reopening a solved answer doesn't solve the exercise again.
+    let key = id.as_deref().filter(|id| !was_solved(&storage::load(), id)).map(progress_key);
     Effect::new(move |_| {
         if let Some(key) = key.as_ref().filter(|_| is_solved.get()) {
             storage::record_answer(key, true);
         }
     });
-    let toggle_solution = move |_| {
-        if let Some((run, played_until)) = own_run.get_untracked() {
-            if session.open_recording(run, SeekTarget::At(played_until)).is_ok() {
-                session.set_playing(false);
-                own_run.set(None);
-            }
-        } else if let Some(solution) = exercise.with_value(Exercise::solution_run) {
-            let run = session.recording();
-            if !run.actions.is_empty() && !is_reference.get_untracked() {
-                own_run.set(Some((run, session.latest_time().get_untracked())));
-            }
-            play(solution);
-        }
-    };
+    let has_own_run = move || is_reference.get() && attempt.has_own_run();
+    let toggle_solution = move |_| if untrack(has_own_run) { attempt.resume() } else { attempt.show_solution() };
     let solution_label =
         move || if has_own_run() { t!("exercise-back-to-own-run") } else { t!("exercise-show-solution") };
     let answer_url: Signal<String> = Memo::new(move |_| {
@@ -134,7 +109,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: 
         app_base_url() + &exercise.with_value(|exercise| exercise.answer_link(&page, &session.recording()))
     })
     .into();
-    let is_waiting = Memo::new(move |_| starts_paused && !session.playing().get() && session.coarse_now().get() == 0);
+    let is_waiting = Memo::new(move |_| has_script && !session.playing().get() && session.coarse_now().get() == 0);
     let hint = |(index, hint): (usize, String)| view! { <details class="hint-box"><summary>{t!("learn-hint")}{index + 1}</summary><p>{hint}</p></details> };
     let states = Signal::derive(move || progress.with(|progress| progress.states.clone()));
     view! {
@@ -146,6 +121,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: 
             <Show when=move || is_waiting.get()><p class="feedback">{t!("exercise-starts-paused")}</p></Show>
             <Feedback progress par answer_url has_own_run=Signal::derive(has_own_run)/>
             {hints.into_iter().enumerate().map(hint).collect_view()}
+            {attempt.render_other_answers()}
             <div class="exercise-extras">
                 <Show when=move || !is_solved.get() && !is_reference.get()>
                     <details><summary>{t!("exercise-hand-in-unsolved")}</summary><HandIn answer_url/></details>
@@ -154,7 +130,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: 
             </div>
         </article>
         <nav class="pager" aria-label=t!("exercise-list-title")>
-            <button class="btn" data-act="Begin" on:click=move |_| restart()>{t!("exercise-start-over")}</button>
+            <button class="btn" data-act="Begin" on:click=move |_| attempt.start_over()>{t!("exercise-start-over")}</button>
             {has_solution.then(|| view! { <button class="btn quiet" data-act="Solution" on:click=toggle_solution>{solution_label}</button> })}
             <span class="pager-count" role="status">{move || t!("exercise-fault-count", count = progress.with(|progress| progress.faults))}</span>
             <NextStep id is_solved/>

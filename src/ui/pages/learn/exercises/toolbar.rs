@@ -8,19 +8,23 @@ use conclave_engine::sim::faults::descriptions::ACTIONS;
 use conclave_learn::exercise::Exercise;
 use leptos::prelude::*;
 
-/// The buttons of the open exercise, if any. The exercise page shares them with the stage through the context.
+/// The open exercise, if any. The exercise page shares it with the stage through the context.
 #[derive(Clone, Copy)]
-pub struct ActiveExercise(RwSignal<Option<Vec<FaultButton>>>);
+pub struct ActiveExercise(RwSignal<Option<Exercise>>);
 
 impl ActiveExercise {
     pub fn provide() {
         provide_context(ActiveExercise(RwSignal::new(None)));
     }
 
+    pub fn is_step_by_step(self) -> bool {
+        self.0.read().as_ref().is_some_and(Exercise::is_step_by_step)
+    }
+
     /// Makes `exercise` the active one until the calling component is removed.
     pub(super) fn activate(exercise: &Exercise) {
         let ActiveExercise(active) = expect_context();
-        active.set(Some(exercise_buttons(exercise)));
+        active.set(Some(exercise.clone()));
         on_cleanup(move || active.set(None));
     }
 }
@@ -29,7 +33,7 @@ impl ActiveExercise {
 pub fn LearnActionBar(session: Session) -> impl IntoView {
     let ActiveExercise(active) = expect_context();
     move || {
-        let buttons = active.get().unwrap_or_else(|| FaultButton::DEFAULTS.into());
+        let buttons = active.read().as_ref().map_or_else(|| FaultButton::DEFAULTS.into(), exercise_buttons);
         view! { <FaultBar session buttons/> }
     }
 }
@@ -56,6 +60,11 @@ fn exercise_buttons(exercise: &Exercise) -> Vec<FaultButton> {
         (FaultButton::SplitVote, allows(|fault| matches!(fault, TimeoutNow(_)))),
         (FaultButton::Settings, exercise.allows_settings()),
     ]);
+    if exercise.is_step_by_step() {
+        // The step list has the timeouts and the messages.
+        let in_list = [FaultButton::Node(ButtonAction::TimeOutNow), FaultButton::Links, FaultButton::SplitVote];
+        candidates.retain(|(button, _)| !in_list.contains(button));
+    }
     let offered = candidates.into_iter().filter_map(|(button, is_offered)| is_offered.then_some(button));
     offered.take(FaultButton::DEFAULTS.len()).collect()
 }

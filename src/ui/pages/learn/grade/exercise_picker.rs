@@ -2,6 +2,7 @@
 
 use super::select::{Choice, FileButton, Select};
 use super::state::GradeState;
+use crate::ui::browser::storage::{storage_key, tab_work};
 use conclave_learn::gradebook::{Library, LibraryEntry, Origin};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -50,8 +51,10 @@ pub fn TeacherExercise(state: GradeState) -> impl IntoView {
 
 #[component]
 pub fn OwnExercise(state: GradeState) -> impl IntoView {
-    let (text, error, status) =
-        (RwSignal::new(String::new()), RwSignal::new(String::new()), RwSignal::new(String::new()));
+    let text = tab_work::field(storage_key!("grading-exercise").into(), "");
+    let has_text = !text.read_untracked().is_empty();
+    let error = RwSignal::new(String::new());
+    let status = RwSignal::new(String::new());
     let on_added = move |index: usize| {
         text.set(String::new());
         status.set(t!("gradebook-own-added", title = state.setup().library().entries()[index].title()));
@@ -74,7 +77,7 @@ pub fn OwnExercise(state: GradeState) -> impl IntoView {
         });
     });
     view! {
-        <details class="grade-own">
+        <details class="grade-own" open=has_text>
             <summary data-act="OwnExercise">{t!("gradebook-own-exercise")}</summary>
             <form on:submit=on_submit>
                 <label class="grade-field"><span>{t!("gradebook-own-label")}</span>

@@ -51,11 +51,7 @@ fn fetch_exercises(ids: Vec<String>) -> RwSignal<LoadState<Vec<(String, Exercise
 
 #[component]
 fn Workspace(library: Library, preselected: Option<ExerciseLink>) -> impl IntoView {
-    let state = GradeState::new(library);
-    if let Some(Err(error)) = preselected.map(|link| untrack(|| state.use_exercise(|library| library.add_link(&link))))
-    {
-        state.show_error(error.to_string());
-    }
+    let state = untrack(|| GradeState::open_page(library, preselected));
     let is_dragging = drop_and_paste::listen(state);
     let has_source = Memo::new(move |_| state.setup().source().is_some());
     let content = move || {
@@ -65,6 +61,12 @@ fn Workspace(library: Library, preselected: Option<ExerciseLink>) -> impl IntoVi
             view! { <SourcePicker state/> }.into_any()
         }
     };
+    let reopen = move || {
+        let label = t!("gradebook-reopen", name = state.previous_name()?);
+        Some(
+            view! { <p class="grade-hint"><button class="linkish" on:click=move |_| state.reopen_previous()>{label}</button></p> },
+        )
+    };
     view! {
         <div class="learn-paper grade" class:dragging=is_dragging>
             <p class="crumb"><a href="#/learn/teachers">{t!("gradebook-back")}</a></p>
@@ -72,6 +74,7 @@ fn Workspace(library: Library, preselected: Option<ExerciseLink>) -> impl IntoVi
             <p class="lead" hidden=has_source>{t!("gradebook-intro")}</p>
             <p class="grade-error" role="alert">{move || state.error()}</p>
             <ProgressBar progress=state.reading() label=|it| t!("gradebook-reading", done = it.done, total = it.total)/>
+            {reopen}
             {content}
         </div>
     }

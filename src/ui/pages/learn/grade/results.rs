@@ -50,7 +50,7 @@ pub fn Results(state: GradeState) -> impl IntoView {
             let counting = if state.is_latest_only() { Counting::LatestOnly } else { Counting::All };
             let mut answers = submissions.collate(answers.to_vec(), counting);
             flag_first_of_identical(&mut answers);
-            view! { <Report answers=Arc::new(answers) sheet=Arc::clone(&sheet) library=Arc::clone(&library)/> }
+            view! { <Report state answers=Arc::new(answers) sheet=Arc::clone(&sheet) library=Arc::clone(&library)/> }
                 .into_any()
         };
         Some(view! {
@@ -78,7 +78,12 @@ pub fn Results(state: GradeState) -> impl IntoView {
 }
 
 #[component]
-fn Report(answers: Arc<Vec<GradedAnswer>>, sheet: Arc<Sheet>, library: Arc<Library>) -> impl IntoView {
+fn Report(
+    state: GradeState,
+    answers: Arc<Vec<GradedAnswer>>,
+    sheet: Arc<Sheet>,
+    library: Arc<Library>,
+) -> impl IntoView {
     let summaries = summarize(&answers);
     let has_several = summaries.len() > 1;
     let totals = summaries.iter().map(|summary| render_summary(summary, &library)).collect_view();
@@ -95,7 +100,9 @@ fn Report(answers: Arc<Vec<GradedAnswer>>, sheet: Arc<Sheet>, library: Arc<Libra
     let on_change = Callback::new(move |index: Option<usize>| filter.set(index.unwrap_or(0)));
     let save = move |_| {
         let csv = detailed_csv(&answers.get_value(), &sheet, &library.get_value(), &app_base_url());
-        let _ = download("conclave-grades.csv", &csv, "text/csv");
+        if download("conclave-grades.csv", &csv, "text/csv").is_ok() {
+            state.mark_exported();
+        }
     };
     view! {
         <ul class="grade-totals">{totals}</ul>

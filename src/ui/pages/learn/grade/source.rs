@@ -5,16 +5,29 @@ use super::exercise_picker::{OwnExercise, TeacherExercise};
 use super::select::FileButton;
 use super::state::GradeState;
 use crate::ui::browser::dom;
+use crate::ui::browser::storage::{storage_key, tab_work};
 use conclave_learn::gradebook::{MAX_FILE_BYTES, MAX_ROWS};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 
+const PASTED_KEY: &str = storage_key!("pasted-answers");
+
 #[component]
 pub fn SourcePicker(state: GradeState) -> impl IntoView {
-    let pasted = RwSignal::new(String::new());
+    let pasted = RwSignal::new(tab_work::read(PASTED_KEY).unwrap_or_default());
+    let on_input = move |event| {
+        let text = event_target_value(&event);
+        if text.is_empty() {
+            tab_work::write(PASTED_KEY, None);
+        } else {
+            tab_work::keep_in_memory(PASTED_KEY, &text);
+        }
+        pasted.set(text);
+    };
     let on_submit = move |event: web_sys::SubmitEvent| {
         event.prevent_default();
+        tab_work::write(PASTED_KEY, None);
         open_pasted(state, pasted.get_untracked());
     };
     view! {
@@ -30,7 +43,7 @@ pub fn SourcePicker(state: GradeState) -> impl IntoView {
             </section>
             <form class="grade-paste" on:submit=on_submit>
                 <label class="grade-field"><span>{t!("gradebook-paste-label")}</span>
-                    <textarea data-act="Pasted" rows="5" wrap="off" spellcheck="false" on:input=move |event| pasted.set(event_target_value(&event))></textarea>
+                    <textarea data-act="Pasted" rows="5" wrap="off" spellcheck="false" prop:value=pasted on:input=on_input></textarea>
                 </label>
                 <button type="submit" class="btn" data-act="GradePasted">{t!("gradebook-grade-pasted")}</button>
             </form>

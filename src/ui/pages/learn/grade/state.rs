@@ -2,20 +2,40 @@
 
 use super::time_slice::TimeSlice;
 use crate::ui::browser::error_message::ErrorMessage;
-use crate::ui::browser::history::app_base_url;
+use crate::ui::browser::history::{self, app_base_url};
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::{LatestTask, Scope, spawn};
+use crate::ui::browser::storage::{leave_guard, storage_key};
 use conclave_formats::syntax::decode_text;
-use conclave_learn::gradebook::{ExerciseError, GradedAnswer, Library, MAX_FILE_BYTES, TableError, sample_csv};
+use conclave_learn::gradebook::{
+    ExerciseError, ExerciseLink, GradedAnswer, Library, MAX_FILE_BYTES, TableError, sample_csv,
+};
 use conclave_state::grading::{Grading, GradingSetup, OpenError, Progress};
 use conclave_text::t;
 use leptos::prelude::*;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
+/// What a grading page keeps when the user leaves it.
+struct LeftPage {
+    grading: Grading,
+    first_exercise: Option<usize>,
+    is_latest_only: bool,
+}
+
+thread_local! {
+    /// Students' answers are never stored, so the tab asks before a reload loses them.
+    static LEFT_PAGES: RefCell<BTreeMap<String, LeftPage>> = const { RefCell::new(BTreeMap::new()) };
+}
+
 #[derive(Clone, Copy)]
 pub struct GradeState {
+    key: StoredValue<String>,
+    /// The exercise that the URL preselects, which a reload doesn't lose.
+    first_exercise: StoredValue<Option<usize>>,
     state: StoredValue<Grading>,
     revision: RwSignal<u32>,
     results: RwSignal<Option<Arc<Vec<GradedAnswer>>>>,
@@ -28,20 +48,73 @@ pub struct GradeState {
 }
 
 impl GradeState {
-    pub fn new(library: Library) -> GradeState {
+    /// Continues where the teacher left this page, or else starts with the `preselected` exercise.
+    pub fn open_page(library: Library, preselected: Option<ExerciseLink>) -> GradeState {
+        let key = [storage_key!("grading"), &history::hash()].concat();
+        let left = LEFT_PAGES.with_borrow_mut(|pages| pages.remove(&key));
+        let preselected = preselected.filter(|_| left.is_none());
+        let new_page = || LeftPage { grading: Grading::new(library), first_exercise: None, is_latest_only: false };
+        let LeftPage { grading, first_exercise, is_latest_only } = left.unwrap_or_else(new_page);
         let state = GradeState {
-            state: StoredValue::new(Grading::new(library)),
+            key: StoredValue::new(key),
+            first_exercise: StoredValue::new(first_exercise),
+            state: StoredValue::new(grading),
             revision: RwSignal::new(0),
             results: RwSignal::new(None),
-            is_latest_only: RwSignal::new(false),
+            is_latest_only: RwSignal::new(is_latest_only),
             reading: RwSignal::new(None),
             grading: RwSignal::new(None),
             error: RwSignal::new(String::new()),
             reader: LatestTask::default(),
             scope: Scope::current(),
         };
+        state.publish();
+        match preselected.map(|link| state.use_exercise(|library| library.add_link(&link))) {
+            Some(Ok(exercise)) => state.first_exercise.set_value(Some(exercise)),
+            Some(Err(error)) => state.show_error(error.to_string()),
+            None => {}
+        }
         Effect::new(move |_| state.regrade());
+        Effect::new(move |_| state.guard());
+        on_cleanup(move || state.leave_page());
         state
+    }
+
+    fn leave_page(self) {
+        let mut grading = std::mem::replace(&mut *self.state.write_value(), Grading::new(Library::new([])));
+        grading.suspend();
+        let left = LeftPage {
+            grading,
+            first_exercise: self.first_exercise.get_value(),
+            is_latest_only: self.is_latest_only.get_untracked(),
+        };
+        LEFT_PAGES.with_borrow_mut(|pages| pages.insert(self.key.get_value(), left));
+    }
+
+    /// Runs in an effect, so that each change after a download is protected again.
+    fn guard(self) {
+        self.revision.track();
+        self.is_latest_only.track();
+        let state = self.state.read_value();
+        let has_chosen_exercise = state.setup().teacher_exercise() != *self.first_exercise.read_value();
+        if state.has_own_source() || has_chosen_exercise {
+            leave_guard::protect(&self.key.read_value());
+        } else {
+            self.mark_exported();
+        }
+    }
+
+    pub fn mark_exported(self) {
+        leave_guard::release(&self.key.read_value());
+    }
+
+    pub fn previous_name(self) -> Option<String> {
+        self.revision.track();
+        self.state.read_value().previous_name()
+    }
+
+    pub fn reopen_previous(self) {
+        self.update(Grading::reopen_previous);
     }
 
     /// Runs a command and publishes its effects.

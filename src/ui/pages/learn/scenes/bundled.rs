@@ -1,7 +1,7 @@
 //! Lists the scenes that an offline file was saved with. They are kept apart from the user's own scenes, because
 //! browsers may share one storage among all files that are opened from disk.
 
-use super::editor::SceneList;
+use super::list::SceneList;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
 use conclave_formats::url::{AppRoute, LearnPage, Page};
 use conclave_learn::scene_import::parse_url_payload;

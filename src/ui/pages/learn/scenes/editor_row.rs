@@ -1,6 +1,6 @@
 //! One row of the scene editor: preview, text fields, and buttons to move or remove the scene.
 
-use super::editor::SceneList;
+use super::list::SceneList;
 use super::previews::ScenePreviews;
 use crate::ui::browser::dom;
 use crate::ui::widgets::icon::{Glyph, Icon};
@@ -25,7 +25,7 @@ pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previ
         };
     let on_unlock_change = move |event| list.edit(index, |scene| scene.is_interactive = event_target_checked(&event));
     let minutes = scene.minutes.map(|minutes| minutes.to_string()).unwrap_or_default();
-    let on_minutes_change = move |event| {
+    let on_minutes_input = move |event| {
         let input: HtmlInputElement = event_target(&event);
         if input.report_validity() {
             list.edit(index, |scene| scene.minutes = input.value().parse().ok());
@@ -34,12 +34,12 @@ pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previ
     let move_to = move |action: &'static str, to: usize| {
         move |_| {
             if to < count {
-                list.restructure(String::new(), |list| list.scenes.swap(index, to));
+                list.swap(index, to);
                 dom::focus_after_render(format!(".scene-row:nth-child({}) [data-act={action}]", to + 1));
             }
         }
     };
-    let remove = move |_| list.restructure(t!("scenes-removed").into(), |list| drop(list.scenes.remove(index)));
+    let remove = move |_| list.remove(index);
     let play_url = format!("#/play?s={}", scene.link.encode());
     view! {
         <li class="learn-card scene-row" aria-label=t!("scenes-number", number)>
@@ -52,7 +52,7 @@ pub fn SceneRow(list: SceneList, index: usize, count: usize, scene: Scene, previ
                     {text_field(t!("lecture-notes"), "Notes", scene.notes.clone(), 4, MAX_NOTES_CHARS, |scene, text| scene.notes = text)}
                     {text_field(t!("lecture-answer"), "Answer", scene.answer.clone(), 2, MAX_TEXT_CHARS, |scene, text| scene.answer = text)}
                     <label class="field"><span class="field-name">{t!("presenter-minutes")}</span>
-                        <input class="pick" type="number" min="1" max=MAX_MINUTES prop:value=minutes on:change=on_minutes_change/>
+                        <input class="pick" type="number" min="1" max=MAX_MINUTES prop:value=minutes on:input=on_minutes_input/>
                     </label>
                 </details>
                 <label class="point"><input type="checkbox" data-act="Free" prop:checked=scene.is_interactive on:change=on_unlock_change/><span>{t!("scenes-unlock-controls")}</span></label>

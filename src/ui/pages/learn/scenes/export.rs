@@ -1,7 +1,8 @@
 //! Shares scenes as a link, a file or a standalone offline page.
 
-use super::editor::SceneList;
+use super::list::SceneList;
 use crate::ui::browser::history::app_base_url;
+use crate::ui::features::saved_scenes;
 use crate::ui::features::share::offline_export::OfflineExport;
 use crate::ui::pages::learn::eviction_note::EvictionNote;
 use crate::ui::session::Session;
@@ -21,6 +22,7 @@ pub fn ExportSection(list: SceneList, session: Session) -> impl IntoView {
     let on_export = move |_| {
         let text = untrack(|| list.with_scenes(Scenes::to_json));
         save_file(session, scenes::FILE_NAME, &text, "application/json");
+        saved_scenes::mark_exported();
     };
     let fragment = Signal::derive(move || list.with_scenes(Scenes::to_fragment));
     view! {

@@ -1,10 +1,11 @@
 //! Imports scenes from a link, a selected or dropped file, or pasted text.
 
-use super::editor::SceneList;
+use super::list::SceneList;
 use crate::ui::browser::decoding::decode_file;
 use crate::ui::browser::file_input::has_files;
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::scope::spawn;
+use crate::ui::browser::storage::{storage_key, tab_work};
 use conclave_formats::syntax::NotUnicode;
 use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_learn::scene_import::import_scenes;
@@ -55,7 +56,7 @@ pub fn ImportForm(list: SceneList) -> impl IntoView {
             import_text(&text);
         }
     });
-    let link_text = RwSignal::new(String::new());
+    let link_text = tab_work::field(storage_key!("import-scenes").into(), "");
     let on_submit = move |event: web_sys::SubmitEvent| {
         event.prevent_default();
         import_text(&link_text.get_untracked());

@@ -6,6 +6,7 @@ mod editor_row;
 mod export;
 mod handout;
 mod import;
+mod list;
 pub mod page;
 mod presentation;
 mod presenter;

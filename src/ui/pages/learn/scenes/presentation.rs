@@ -67,7 +67,7 @@ fn PresentationView(
         player.scene(player.step()).map(|scene| scene.question).unwrap_or_default()
     };
     let on_save = move |_| match saved_scenes::append(&shared) {
-        Ok(()) => drop(window().location().set_hash("/learn/scenes")),
+        Ok(_) => drop(window().location().set_hash("/learn/scenes")),
         Err(error) => player.session().show_notice(error.to_string()),
     };
     let list_button = match is_shared {

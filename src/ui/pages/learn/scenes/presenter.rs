@@ -3,7 +3,6 @@
 //! It is a blank window that this page writes to. There is only one run, so the two can't drift apart, and the offline
 //! page needs no second file.
 
-use super::presenter_clock::PresenterClock;
 use super::presenter_page;
 use super::previews::ScenePreviews;
 use crate::ui::browser::dom;
@@ -46,9 +45,6 @@ pub fn PresenterButton(player: LessonPlayer, locked: bool) -> impl IntoView {
     });
     let open = move |_| match open_window() {
         Some(window) => {
-            if popup.with_untracked(Option::is_none) {
-                PresenterClock::forget();
-            }
             // Space should replay the scene, not press this button again.
             dom::focus(dom::query("#learn-text"));
             let _ = window.focus();

@@ -31,7 +31,7 @@ pub fn show(page: &Document, player: LessonPlayer, previews: ScenePreviews, lock
     bind(page, "position", move || escape_xml(&position(player)));
     bind(page, "current", move || player.scene(player.step()).as_ref().map(current_scene).unwrap_or_default());
     bind(page, "upcoming", move || next_scene(player.scene(player.step() + 1), previews));
-    let clock = PresenterClock::resume();
+    let clock = PresenterClock::resume(player.step());
     let seconds = Memo::new(move |_| clock.elapsed_seconds());
     let minute = Memo::new(move |_| seconds.get() / 60);
     bind(page, "elapsed", move || escape_xml(&elapsed(seconds.get())));
@@ -42,8 +42,10 @@ pub fn show(page: &Document, player: LessonPlayer, previews: ScenePreviews, lock
     bind(page, "next", move || {
         escape_xml(if player.is_approaching() { t!("learn-skip-ahead") } else { t!("learn-next") })
     });
+    disable_when(page, "back", move || player.step() == 0);
+    disable_when(page, "next", move || player.step() >= player.last_step() && !player.is_approaching());
     add_listener(page, "click", move |event: Event| match target(&event).map(|it| it.id()).as_deref() {
-        Some("back") => player.previous(),
+        Some("back") if untrack(|| player.step()) > 0 => player.previous(),
         Some("restart") => clock.restart(),
         Some("motion") => toggle_playback(player),
         Some("next") => player.next(),
@@ -98,6 +100,12 @@ fn bind(page: &Document, id: &str, html: impl Fn() -> String + 'static) {
     let Some(element) = page.get_element_by_id(id) else { return };
     let html: Box<dyn Fn() -> String> = Box::new(html);
     Effect::new(move |_| element.set_inner_html(&html()));
+}
+
+/// Shows the button with this ID as disabled. It stays focusable, so that the keys keep working.
+fn disable_when(page: &Document, id: &str, is_disabled: impl Fn() -> bool + 'static) {
+    let Some(button) = page.get_element_by_id(id) else { return };
+    Effect::new(move |_| drop(button.set_attribute("aria-disabled", &is_disabled().to_string())));
 }
 
 fn target(event: &Event) -> Option<Element> {

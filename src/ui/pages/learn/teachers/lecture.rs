@@ -89,7 +89,11 @@ fn LectureActions(deck: Scenes) -> impl IntoView {
         if !is_copied.get_untracked() {
             let result = saved_scenes::append(&deck);
             is_copied.set(result.is_ok());
-            status.set(result.map_or_else(|error| error.to_string(), |()| t!("lecture-copied", count)));
+            status.set(match result {
+                Ok(true) => t!("lecture-copied", count),
+                Ok(false) => t!("scenes-not-saved").into(),
+                Err(error) => error.to_string(),
+            });
         }
     };
     let edit_link = move || is_copied.get().then(|| view! { <a href="#/learn/scenes">{t!("lecture-edit-copy")}</a> });

@@ -1,5 +1,7 @@
 //! The frame of a printable question about a run, with an answer key on a separate page.
 
+use crate::ui::browser::history;
+use crate::ui::browser::storage::{storage_key, tab_work};
 use crate::ui::pages::learn::figure::SheetHeading;
 use crate::ui::pages::learn::lesson::teacher_notes::print;
 use conclave_engine::playback::Recording;
@@ -25,9 +27,15 @@ pub fn no_question(title: &'static str, reason: String) -> AnyView {
     view! { <h1>{title}</h1><p role="alert">{reason}</p> }.into_any()
 }
 
+/// Whether the sheet on this page includes its answer key.
+pub fn answer_key_choice(default: bool) -> RwSignal<bool> {
+    tab_work::checkbox([storage_key!("sheet-answers"), &history::hash()].concat(), default)
+}
+
 /// The teacher can change the `title`. `includes_key` says whether the sheet opens with its answer key.
 pub fn question_sheet(title: &str, question: AnyView, key: AnyView, includes_key: bool) -> AnyView {
-    let (title, with_answers) = (RwSignal::new(title.to_owned()), RwSignal::new(includes_key));
+    let title = tab_work::field([storage_key!("sheet-title"), &history::hash()].concat(), title);
+    let with_answers = answer_key_choice(includes_key);
     view! {
         <div class="go no-print">
             <button class="btn primary" data-act="Print" on:click=|_| print()>{t!("learn-print")}</button>

@@ -1,5 +1,6 @@
 //! A lesson's printable worksheet, with an optional answer key on a separate page.
 
+use super::question_sheet::answer_key_choice;
 use crate::ui::pages::learn::content_loader::{LoadState, fetch, render_loaded};
 use crate::ui::pages::learn::figure::{AnswerLines, FigureView, SheetHeading, load_styles};
 use crate::ui::pages::learn::lesson::teacher_notes::print;
@@ -38,7 +39,7 @@ pub fn WorksheetPage(id: String) -> impl IntoView {
 
 #[component]
 fn WorksheetView(id: String, title: String, sheet: Worksheet) -> impl IntoView {
-    let with_answers = RwSignal::new(false);
+    let with_answers = answer_key_choice(false);
     let answer_key = view! { <AnswerKey title=title.clone() sheet=sheet.clone()/> };
     let render_open =
         |(question, _): (String, String)| view! { <li><p><b>{question}</b></p><AnswerLines count=2/></li> };
@@ -48,7 +49,7 @@ fn WorksheetView(id: String, title: String, sheet: Worksheet) -> impl IntoView {
             <div class="go no-print">
                 <button class="btn primary" data-act="Print" on:click=|_| print()>{t!("learn-print")}</button>
                 <a class="btn" href=format!("#/learn/{id}/1")>{t!("learn-open-lesson")}</a>
-                <label class="point"><input type="checkbox" data-act="Answers" on:change=move |event| with_answers.set(event_target_checked(&event))/><span>{t!("worksheet-include-answers")}</span></label>
+                <label class="point"><input type="checkbox" data-act="Answers" prop:checked=with_answers on:change=move |event| with_answers.set(event_target_checked(&event))/><span>{t!("worksheet-include-answers")}</span></label>
             </div>
             <SheetHeading title/>
             <p class="sheet-legend">{t!("worksheet-instructions")}" "{t!("worksheet-legend")}</p>
