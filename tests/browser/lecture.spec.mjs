@@ -38,7 +38,7 @@ test("Page Down plays into the crash and holds, and a second press skips ahead",
     await scenes.button(/^Try it yourself/).click();
     await steps.speed.selectOption({ label: "Step by step" });
     await steps.mainButton.click();
-    await expect(steps.stepTitle).toContainText("RequestVote");
+    await expect(steps.stepTitle).toContainText("votes for");
     await page.keyboard.press("PageDown");
     await expect(steps.list).toHaveCount(0);
   });

@@ -77,3 +77,12 @@ test.describe("on a phone", () => {
     await expect(steps.diagram).toBeHidden();
   });
 });
+
+test("with a side panel open, Bully's case buttons leave the step's title in view", async ({ page }) => {
+  const steps = new StepsPage(page);
+  await steps.start("#/play/bully?t=0");
+  await page.keyboard.press("a");
+  const worstCase = page.getByRole("button", { name: "Worst case" });
+  await worstCase.click();
+  for (const part of [steps.stepTitle, worstCase]) await expect(part).toBeInViewport({ ratio: 0.95 });
+});

@@ -113,7 +113,7 @@ for (const [condition, breakStorage] of Object.entries({ full: fill, blocked: bl
       await exercise.tools.first().waitFor();
       expect(await asksBeforeLeaving(page), "everything is exported").toBe(false);
       await play.press("2", "k");
-      await expect(exercise.feedback).toContainText("isn't saved");
+      await expect(exercise.main).toContainText("This work isn't saved");
       expect(await asksBeforeLeaving(page), "an unsaved answer").toBe(true);
     });
     await test.step("logs", async () => {

@@ -20,7 +20,7 @@ impl SceneHistory {
         serde_json::from_str(text).unwrap_or_default()
     }
 
-    pub fn serialize(&self) -> String {
+    pub fn to_json(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()
     }
 

@@ -1,7 +1,9 @@
 //! Reads and writes the browser's URL and history entries. The app keeps its whole route in the URL fragment.
 
 use super::languages;
-use super::storage::{Area, storage_key};
+use super::storage::Area;
+use super::storage::tab_work::DEFERRED_KEY_PREFIX;
+pub use super::storage::tab_work::store_with_eviction;
 use conclave_formats::Setup;
 use conclave_formats::url::{AppRoute, Page, PageKind, RouteError, RunSpec, Url};
 use leptos::prelude::*;
@@ -110,9 +112,6 @@ pub fn push(fragment: &str) {
     mark_active();
 }
 
-/// Prefix of the session storage keys that `defer_state` writes. The history entry's fragment follows it.
-const DEFERRED_KEY_PREFIX: &str = storage_key!("left");
-
 /// Gives the current browser history entry an empty state if it has none. This marks the entry as the app's own, in
 /// case the user leaves it before autosave writes to it.
 pub fn claim_entry() {
@@ -129,16 +128,6 @@ pub fn defer_state(state: &str) {
     if let Some(active) = ACTIVE_FRAGMENT.with_borrow(Clone::clone) {
         store_with_eviction(&format!("{DEFERRED_KEY_PREFIX}{active}"), state);
     }
-}
-
-/// Writes to session storage. If the storage is full, evicts all deferred history state and tries again. Returns
-/// whether the text was stored.
-pub fn store_with_eviction(key: &str, text: &str) -> bool {
-    if Area::Session.set(key, text) {
-        return true;
-    }
-    Area::Session.keys(DEFERRED_KEY_PREFIX).iter().for_each(|old_key| Area::Session.remove(old_key));
-    Area::Session.set(key, text)
 }
 
 /// Updates the current history entry with the state that `defer_state` saved for it. Does not open its run.

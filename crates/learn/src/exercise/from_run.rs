@@ -34,13 +34,11 @@ fn script_faults_to_user_actions(run: &Recording) -> Recording {
 
 /// The actions that the step list needs, if the user made `run` step by step.
 fn step_actions(run: &Recording) -> Vec<&'static str> {
-    let has = |is_kind: fn(&Fault) -> bool| run.actions.iter().any(|action| is_kind(&action.fault));
-    // A message can also be dropped while the run plays.
-    if !has(|fault| fault.chooses_event() && !matches!(fault, Fault::Drop(_))) {
+    if run.step_sequences().next().is_none() {
         return Vec::new();
     }
     let mut names = vec!["deliver", "hold", "flush"];
-    if has(|fault| matches!(fault, Fault::TimeoutNow(_) | Fault::Expire(_))) {
+    if run.actions.iter().any(|action| matches!(action.fault, Fault::TimeoutNow(_) | Fault::Expire(_))) {
         names.extend(["timeout_now", "expire"]);
     }
     names

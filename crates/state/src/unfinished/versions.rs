@@ -80,7 +80,7 @@ impl<T: Work> TabVersion<T> {
         stored.and_then(|text| serde_json::from_str(text).ok()).unwrap_or_else(newest)
     }
 
-    pub fn serialize(&self) -> String {
+    pub fn to_json(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()
     }
 

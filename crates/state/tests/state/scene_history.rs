@@ -20,7 +20,7 @@ fn undo_survives_a_reload_and_keeps_later_edits() {
     list.scenes[0].caption = "c2".into();
     list.scenes[2].caption = "e2".into();
     let mut list = parse_scenes(&list.to_json()).unwrap();
-    let mut history = SceneHistory::parse(&history.serialize());
+    let mut history = SceneHistory::parse(&history.to_json());
     while history.describe_latest().is_some() {
         history.undo(&mut list).unwrap();
     }

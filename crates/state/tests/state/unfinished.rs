@@ -46,7 +46,7 @@ fn a_version_is_replaced_only_by_the_next_edit_in_its_own_tab() {
             match rng.between(0, 6) {
                 0 => {
                     let before = tab.clone();
-                    *tab = open(Some(&tab.serialize()), &stored);
+                    *tab = open(Some(&tab.to_json()), &stored);
                     assert_eq!(*tab, before, "seed {seed}: a reload");
                     save(tab, &mut stored, before.work().copied().filter(|_| latest[index].is_some()));
                 }

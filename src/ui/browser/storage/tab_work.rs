@@ -2,11 +2,13 @@
 //!
 //! A value that storage rejects stays in memory, and the tab asks before it closes or reloads.
 
-use super::{Area, leave_guard};
-use crate::ui::browser::history::store_with_eviction;
+use super::{Area, leave_guard, storage_key};
 use leptos::prelude::*;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+
+/// Starts the keys of the deferred state of history entries. The entry's fragment follows it.
+pub const DEFERRED_KEY_PREFIX: &str = storage_key!("left");
 
 thread_local! {
     static IN_MEMORY: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
@@ -25,6 +27,16 @@ pub fn write(key: &str, value: Option<&str>) {
     }
     IN_MEMORY.with_borrow_mut(|values| values.remove(key));
     leave_guard::release(key);
+}
+
+/// Writes to session storage. If the storage is full, evicts all deferred history state and tries again. Returns
+/// whether the text was stored.
+pub fn store_with_eviction(key: &str, text: &str) -> bool {
+    if Area::Session.set(key, text) {
+        return true;
+    }
+    Area::Session.keys(DEFERRED_KEY_PREFIX).iter().for_each(|old_key| Area::Session.remove(old_key));
+    Area::Session.set(key, text)
 }
 
 /// Keeps a value that must not be stored, such as a class's answers.

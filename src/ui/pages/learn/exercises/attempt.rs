@@ -34,6 +34,9 @@ impl Attempt {
         let exercise = self.exercise.read_value();
         self.play(exercise.baseline_run(self.seed));
         let session = self.player.session();
+        if exercise.is_step_by_step() {
+            session.offer_steps();
+        }
         session.set_stepping(exercise.is_step_by_step());
         if exercise.starts_paused() {
             session.set_playing(false);

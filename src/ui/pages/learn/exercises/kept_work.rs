@@ -49,7 +49,7 @@ impl<T: Work + Send + Sync + 'static> KeptWork<T> {
         self.tab.update(|tab| tab.save(&mut versions, work));
         // The list has the work, so nothing is lost if this fails.
         let tab_key = [TAB_KEY_PREFIX, &key].concat();
-        if !Area::Session.set(&tab_key, &self.tab.with_untracked(TabVersion::serialize)) {
+        if !Area::Session.set(&tab_key, &self.tab.with_untracked(TabVersion::to_json)) {
             Area::Session.remove(&tab_key);
         }
         match versions.serialize() {

@@ -99,7 +99,7 @@ impl SceneList {
         self.error.set(result.err());
         self.layout.notify();
         self.save();
-        Area::Session.set(HISTORY_KEY, &self.history.read_untracked().serialize());
+        Area::Session.set(HISTORY_KEY, &self.history.read_untracked().to_json());
     }
 
     fn save(self) {
