@@ -89,7 +89,7 @@ function designPassages({ id, title, about, parts, recap }, scorecardHeading) {
   return [
     { kind: "design", page: "", heading: title, text: [about, ...recap].join("\n"), url: start },
     ...parts.flatMap(partPassages),
-    { kind: "design", page: title, heading: scorecardHeading, text: about, url: `${start}?part=scorecard` },
+    { kind: "design", page: "", heading: `${scorecardHeading}: ${title}`, text: about, url: `${start}?part=scorecard` },
   ];
 }
 
