@@ -36,6 +36,7 @@ scorecard-unavailable =
 scorecard-no-time = Keine
 scorecard-until-repaired = Bis zur Reparatur
 scorecard-so-far = bisher { $time }
+scorecard-rising = { $count }, steigend
 scorecard-target =
     { $is_time ->
         [true] Ziel: { $bound }
@@ -77,6 +78,10 @@ scorecard-unknown-switch = Dieser Entwurf hat keinen Schalter „{ $name }“. S
 scorecard-unknown-value = „{ $value }“ ist kein Wert von „{ $name }“. Die Werte sind { $known }. { $fallback }
 scorecard-unknown-cell = Dieser Link nennt einen Ausfall oder ein Ziel, das die Scorecard nicht hat.
 scorecard-fallback = „{ $switch }“ steht stattdessen auf „{ $value }“.
+scorecard-detached = Das ist nicht dein gespeicherter Entwurf. Änderungen hier werden deshalb nicht gespeichert.
+scorecard-adopt = Als meinen Entwurf speichern
+scorecard-open-saved = Meinen Entwurf öffnen
+scorecard-versions = Andere Versionen deines Entwurfs ({ $count })
 
 ## Why a run got its score
 

@@ -36,6 +36,7 @@ scorecard-unavailable =
 scorecard-no-time = None
 scorecard-until-repaired = Until repaired
 scorecard-so-far = { $time } so far
+scorecard-rising = { $count } and rising
 scorecard-target =
     { $is_time ->
         [true] Target: { $bound }
@@ -77,6 +78,10 @@ scorecard-unknown-switch = This design has no switch "{ $name }". Its switches a
 scorecard-unknown-value = "{ $value }" is not a value of "{ $name }", whose values are { $known }. { $fallback }
 scorecard-unknown-cell = This link names a failure or a target that the scorecard doesn't have.
 scorecard-fallback = "{ $switch }" is set to "{ $value }" instead.
+scorecard-detached = This isn't your saved design, so changes here aren't saved.
+scorecard-adopt = Save as my design
+scorecard-open-saved = Open my design
+scorecard-versions = Other versions of your design ({ $count })
 
 ## Why a run got its score
 

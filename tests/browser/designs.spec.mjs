@@ -24,7 +24,7 @@ test("a walkthrough keeps its place, choices and marks after Back and a reload",
   await expect(design.part).toHaveText("Part 2 of 5");
   await expect(design.departure).toContainText("this run uses strict synchronous replication");
   await design.breakIt.click();
-  await expect(page).toHaveURL(/replication=async&ttl=60s/);
+  await expect(page).toHaveURL(/replication=strict&ttl=60s&demotion=on/);
   await page.goBack();
   await design.previous.click();
   await expect(design.options.last()).toHaveAttribute("aria-pressed", "true");

@@ -35,6 +35,7 @@ test("a missed question is scheduled for review until progress is deleted", asyn
   await card.startTimer.click();
   await card.showAnswer.click();
   await card.gotIt.click();
+  await page.reload();
   await card.missedIt.click();
   await goToRoute(page, "#/learn/trainer");
   await expect(review.totals("Interview")).toHaveText(["1", "0", "1"]);
@@ -43,6 +44,9 @@ test("a missed question is scheduled for review until progress is deleted", asyn
   await review.deleteProgress.click();
   await expect(review.status).toContainText("Progress deleted");
   await expect(review.allTotals).toHaveCount(0);
+  await page.reload();
+  await review.button("Undo delete").click();
+  await expect(review.main).toContainText("1 card comes back in 10 minutes");
 });
 
 test.describe("on a phone", () => {
@@ -117,6 +121,8 @@ test("the 15-minute plan leads from page to page and keeps its progress", async 
   await expect(plan.progress).toContainText("All 5 steps finished");
   await plan.startOver.click();
   await expect(plan.progress).toContainText("0 of 5");
+  await plan.button("Undo start over").click();
+  await expect(plan.progress).toContainText("All 5 steps finished");
 });
 
 test("the cheat sheet shows measured results and links to its runs", async ({ page }) => {

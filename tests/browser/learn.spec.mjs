@@ -23,6 +23,16 @@ test("Learn loads on demand from Play, lists lessons with thumbnails and links b
   await expect(new PlayPage(page).clusterPicker).toBeVisible();
 });
 
+/** Goes back one step, and then on to the last one again. */
+async function finishFromLastStep(page) {
+  await expect(new LessonPage(page).courseProgress).toBeVisible();
+  const steps = page.locator(".step-dots button");
+  // A phone hides the dots.
+  await steps.nth(-2).dispatchEvent("click");
+  await expect(steps.nth(-2)).toHaveAttribute("aria-current", "step");
+  await steps.last().dispatchEvent("click");
+}
+
 test("a phone shows all three entry points, and Continue resumes the course", async ({ page }) => {
   await page.setViewportSize(VIEWPORTS.phone);
   await openApp(page, "#/learn");
@@ -35,6 +45,8 @@ test("a phone shows all three entry points, and Continue resumes the course", as
   // Loading a step past the end opens the last step.
   await page.goto("about:blank");
   await openApp(page, "#/learn/what-a-leader-is-for/9");
+  await expect(lesson.courseProgress, "a link doesn't finish the lesson").toContainText(/\b0 of \d+ lessons/);
+  await finishFromLastStep(page);
   await expect(lesson.courseProgress).toContainText(/\b1 of \d+ lessons finished/);
   await lesson.nextLesson.click();
   await expect(lesson.title).toContainText("Heartbeats");
@@ -51,6 +63,7 @@ test("a phone shows all three entry points, and Continue resumes the course", as
 
 test("the course continues after the guide, and Practice after the lessons", async ({ page }) => {
   await openApp(page, "#/learn/bully/10");
+  await finishFromLastStep(page);
   const [index, practice] = [new LearnIndex(page), new PracticePage(page)];
   await index.link("Practice questions").click();
   await expect(practice.caption).toContainText("Bully:");
@@ -87,10 +100,13 @@ test("practice hides the outcome, grades the answer and keeps the score", async 
   await expect(practice.headlineDetails).toBeHidden();
   await practice.choices.first().click();
   await playUntil(page, () => expect(practice.feedback).toBeVisible());
-  await expect(practice.score).toContainText("of 1 correct");
-  await practice.nextQuestion.click();
-  await expect(practice.feedback).toHaveCount(0);
+  const feedback = await practice.feedback.textContent();
   await page.reload();
+  await expect(practice.feedback).toHaveText(feedback);
+  await expect(practice.algorithm).toHaveValue("raft");
+  await practice.algorithm.selectOption("zab");
+  await expect(practice.difficulty, "Zab has no easy question").toHaveValue("0");
+  await expect(practice.feedback).toHaveCount(0);
   await expect(practice.score).toContainText("of 1 correct");
 });
 

@@ -110,6 +110,19 @@ test("Escape starts free play, which has the action bar and its Partition shortc
   await expect(cancel).toBeVisible();
 });
 
+test("a prediction, and then a fault in free play, survive a reload", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openApp(page, "#/learn/what-a-leader-is-for/4");
+  const lesson = new LessonPage(page);
+  await lesson.choices.first().click();
+  await page.reload();
+  await expect(lesson.feedback).toBeVisible();
+  await lesson.button("Try it yourself").click();
+  await page.getByRole("button", { name: "Crash N1" }).click();
+  await page.reload();
+  await expect(page.getByRole("button", { name: "Restart N1" })).toBeVisible();
+});
+
 test("free play fast-forwards through idle time", async ({ page }) => {
   const lesson = await openLesson(page, "lease/2");
   await lesson.expectStep(2);

@@ -1,6 +1,8 @@
 // Reviewing what was missed, and keeping the progress.
+import { DesignPage } from "./pages/designs.mjs";
 import { InterviewPage } from "./pages/interview.mjs";
 import { openApp } from "./support/app.mjs";
+import { download } from "./support/files.mjs";
 import { goToRoute } from "./support/navigation.mjs";
 import { checkScreens, VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -8,7 +10,7 @@ import { expect, test } from "./support/test.mjs";
 function makeDue(page, keys) {
   const entries = keys.map((key, index) => [key, { right: 0, missed: 1, last_s: 1, step: 0, due_s: 1 + index }]);
   const progress = JSON.stringify({ kind: "conclave-trainer", entries: Object.fromEntries(entries) });
-  return page.addInitScript((text) => localStorage.setItem("conclave.trainer", text), progress);
+  return page.addInitScript((text) => (localStorage["conclave.trainer"] ??= text), progress);
 }
 
 test("what is due is at the top, and a review goes from card to card", async ({ page }) => {
@@ -29,6 +31,7 @@ test("what is due is at the top, and a review goes from card to card", async ({ 
   await review.showAnswer.click();
   await expect(review.main).toContainText("Waiting for the timeout usually takes much longer");
   await review.missedIt.click();
+  await page.reload();
   await expect(review.stage.nodes.first()).toBeVisible();
   await checkScreens(page, { viewports: ["desktop", "phone"] });
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -41,13 +44,38 @@ test("what is due is at the top, and a review goes from card to card", async ({ 
   await expect(review.title).toContainText("CAP");
 });
 
-test("a link to a part of a design leaves the saved attempt alone", async ({ page }) => {
-  await openApp(page, "#/learn/interview/mock/fail-over?part=3");
-  const design = new InterviewPage(page);
-  await expect(design.main).toContainText("Which replica takes over");
-  await design.button("Next").click();
-  await expect(design.main).toContainText("What should a primary do");
+test("a design that is entered in the middle is saved, follows Back and can be finished", async ({ page }) => {
+  await openApp(page, "#/learn/interview/mock/kafka?part=3");
+  const design = new DesignPage(page);
+  await expect(design.modelAnswer).toBeVisible();
   expect(await page.evaluate(() => localStorage.getItem("conclave.trainer"))).toBeNull();
+  await design.advance.dblclick();
+  await design.options.first().click();
+  await design.advance.dblclick();
+  await expect(design.screen).toHaveText("Say it");
+  await page.goBack();
+  await expect(design.screen).toHaveText("Watch");
+  await page.goForward();
+  await expect(design.screen).toHaveText("Say it");
+  await design.advance.click();
+  await design.button("Start over").click();
+  await design.button("Undo start over").click();
+  await expect(design.main).toContainText("The recommended design");
+  await design.link("Interview prep").click();
+  await expect(design.link(/Kafka topic/)).toContainText("Finished");
+});
+
+test("unreadable progress is reported and can be exported after more work", async ({ page }) => {
+  const damaged = '{"kind":"conclave-trainer","entries":{';
+  await page.addInitScript((text) => localStorage.setItem("conclave.trainer", text), damaged);
+  await openApp(page, "#/learn/interview/isr");
+  const card = new InterviewPage(page);
+  await expect(card.alert).toContainText("Couldn't read");
+  await card.showAnswer.click();
+  await card.missedIt.click();
+  expect((await download(card.button("Export raw data"))).text).toBe(damaged);
+  await card.button("Delete raw data").click();
+  await expect(card.alert).toHaveCount(0);
 });
 
 for (const [name, engine, grants, requests, warnings] of [

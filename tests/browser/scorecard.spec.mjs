@@ -36,6 +36,27 @@ test("Tools leads to a scorecard, where the last change wins and is saved", asyn
   await expect(card.choice("Strict sync")).toBeChecked();
 });
 
+test("a link replaces the saved design only on request, and keeps it as another version", async ({ page }) => {
+  await openApp(page, scorecard("scheduler"));
+  const card = new ScorecardPage(page);
+  await card.settled();
+  await card.main.getByRole("rowheader").getByRole("button", { expanded: true }).click();
+  await expect(card.detail).toHaveCount(0);
+  await card.choice("A leader").check();
+  const link = scorecard("scheduler", "&schedulers=all");
+  await goToRoute(page, link);
+  await card.choice("Retried").check();
+  await card.link("Open my design").click();
+  await expect(card.choice("A leader")).toBeChecked();
+  await goToRoute(page, link);
+  await card.button("Save as my design").click();
+  await goToRoute(page, scorecard("scheduler"));
+  await expect(card.choice("All three")).toBeChecked();
+  await card.main.getByText("Other versions of your design").click();
+  await card.main.locator(".scorecard-versions button").click();
+  await expect(card.choice("A leader")).toBeChecked();
+});
+
 test("the keyboard finds a weakness, watches it and repairs it", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openApp(page, scorecard("fail-over", BLIND));
@@ -88,6 +109,7 @@ test("Break it yourself has the switches and the targets, and no other settings"
   const card = new ScorecardPage(page);
   await card.button("Recording").click();
   await page.getByRole("button", { name: "Crash worker-1" }).click();
+  await page.reload();
   await expect(card.main.locator(".design-outcome:visible")).toContainText("worker-2 charged it again", {
     timeout: 60_000,
   });

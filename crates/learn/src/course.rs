@@ -28,7 +28,7 @@ pub enum LessonStatus {
     New,
     /// The learner opened the lesson and left it at this one-based step.
     Started(usize),
-    /// The learner has reached the lesson's last step at least once.
+    /// The learner has gone on to the lesson's last step at least once.
     Finished,
 }
 
@@ -42,7 +42,10 @@ impl LessonSummary {
         match progress.get(&lesson_key(&self.id)) {
             None => LessonStatus::New,
             Some(item) if item.finished => LessonStatus::Finished,
-            Some(item) => LessonStatus::Started(item.position.max(1)),
+            Some(item) => {
+                let furthest = item.positions.iter().copied().max_by_key(|&number| self.numbers.index(number));
+                LessonStatus::Started(furthest.unwrap_or(1))
+            }
         }
     }
 

@@ -113,8 +113,6 @@ impl PracticeQuestion {
 
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum PracticeError {
-    #[error("{}", t!("learn-no-matching-question"))]
-    NoMatchingSituation,
     #[error("{}", t!("learn-no-question-generated"))]
     NoQuestion,
 }
@@ -133,7 +131,7 @@ pub fn generate(
     let matching = situations.iter().filter(|situation| situation.matches(algorithm, level));
     let mut ids: Vec<String> = matching.flat_map(Situation::question_ids).collect();
     if ids.is_empty() {
-        return Err(PracticeError::NoMatchingSituation);
+        return Err(PracticeError::NoQuestion);
     }
     // Choose the question before its seed, so that questions that few seeds suit come up as often as the others.
     let first = Pcg::new(n, 0x1ea2).next_u32() as usize % ids.len();

@@ -33,7 +33,7 @@ impl ReviewCard {
         }
     }
 
-    fn from_key(key: &str) -> Option<ReviewCard> {
+    pub fn from_key(key: &str) -> Option<ReviewCard> {
         // A key may come from an imported file, and its ID becomes a file name.
         let is_id = |id: &str| id.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
         match key.split('/').collect::<Vec<_>>()[..] {

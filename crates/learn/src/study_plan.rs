@@ -122,6 +122,19 @@ impl StudyPlan {
         self.steps.iter().find(|step| !step.is_finished(progress))
     }
 
+    /// Marks all steps as unfinished and restarts the plan's designs, but keeps ratings and reviews. Returns what it
+    /// removed.
+    pub fn start_over(&self, progress: &mut TrainerProgress) -> TrainerProgress {
+        let mut removed = TrainerProgress::default();
+        for step in &self.steps {
+            removed.merge(progress.reopen(&step.key()));
+            if step.activity == Activity::Mock {
+                removed.merge(progress.remove_mock_attempt(&step.id));
+            }
+        }
+        removed
+    }
+
     pub fn finished_count(&self, progress: &TrainerProgress) -> usize {
         self.steps.iter().filter(|step| step.is_finished(progress)).count()
     }

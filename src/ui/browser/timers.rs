@@ -12,6 +12,11 @@ pub fn wall_clock_ms() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
+/// Seconds since the Unix epoch.
+pub fn now_s() -> u64 {
+    (js_sys::Date::now() / 1_000.0) as u64
+}
+
 /// A restartable timeout, which belongs to the owner that created it.
 #[derive(Clone, Copy)]
 pub struct Timer {

@@ -31,5 +31,7 @@ pub mod site_search;
 pub mod stage;
 pub mod steps;
 pub mod timeline;
+pub mod unreadable_work;
 pub mod url_loading;
 pub mod why;
+pub mod work_storage;

@@ -10,11 +10,13 @@ const KEPT_KEYS: [&str; 7] = ["plan", "theme", "lang", "present", "lock", "contr
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub enum DesignView {
-    /// The walkthrough, where the user left it.
+    /// The walkthrough, at the furthest screen that the user has reached.
     #[default]
     Resume,
-    /// A part of the walkthrough, counted from 0. Reading it leaves the saved place as it is.
+    Intro,
+    /// A part of the walkthrough, counted from 0.
     Part(usize, Screen),
+    Summary,
     Scorecard,
     /// The worst run of one cell of the scorecard, by the IDs of its row and column.
     WorstRun {
@@ -34,7 +36,7 @@ pub struct DesignRoute {
 
 impl DesignView {
     pub fn is_walkthrough(&self) -> bool {
-        matches!(self, DesignView::Resume | DesignView::Part(..))
+        matches!(self, DesignView::Resume | DesignView::Intro | DesignView::Part(..) | DesignView::Summary)
     }
 
     fn parse(url: &Url) -> DesignView {
@@ -49,6 +51,8 @@ impl DesignView {
             return DesignView::Part(index, screen);
         }
         match value("watch") {
+            _ if part.eq_ignore_ascii_case("intro") => DesignView::Intro,
+            _ if part.eq_ignore_ascii_case("summary") => DesignView::Summary,
             _ if !part.eq_ignore_ascii_case("scorecard") => DesignView::Resume,
             Some(failure) => DesignView::WorstRun { failure, target: value("target").unwrap_or_default() },
             None if value("break").is_some_and(|flag| flag == "1") => DesignView::FreePlay,
@@ -61,6 +65,8 @@ impl DesignView {
         let part = |index: &usize| ("part", (index + 1).to_string());
         match self {
             DesignView::Resume => Vec::new(),
+            DesignView::Intro => vec![("part", "intro".into())],
+            DesignView::Summary => vec![("part", "summary".into())],
             DesignView::Part(index, Screen::Choose) => vec![part(index), ("screen", "choose".into())],
             DesignView::Part(index, Screen::Watch) => vec![part(index), ("screen", "watch".into())],
             DesignView::Part(index, Screen::Say) => vec![part(index)],

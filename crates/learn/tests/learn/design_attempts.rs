@@ -1,13 +1,14 @@
 //! A candidate's place in a walkthrough, their choices and their checklists.
 
 use crate::designs::{design, designs};
+use crate::saved_progress::reread;
 use conclave_learn::TrainerProgress;
 use conclave_learn::design::Design;
 use conclave_learn::mock_attempt::{Mark, MockAttempt, MockPhase, Screen};
 use conclave_learn::review::DesignPoint;
 
 fn pick(attempt: &mut MockAttempt, design: &Design, part: usize, option: &str) {
-    attempt.pick(&design.parts[part], design.parts[part].option_index(option).unwrap());
+    attempt.pick(&design.parts[part], design.parts[part].option_index(option).unwrap(), 0);
 }
 
 fn choices(attempt: &MockAttempt, design: &Design) -> String {
@@ -31,7 +32,6 @@ fn going_through_a_design_finishes_it_and_schedules_nothing() {
     }
     assert_eq!(visited.len(), 2 + 3 * 5);
     assert!(visited.windows(2).all(|pair| pair[1].previous(5) == pair[0]));
-    assert_eq!(attempt.seconds_left(&design.parts[0], 1_020), design.parts[0].seconds - 20);
     assert!(progress.is_finished("mock/scheduler"));
     assert_eq!(progress.scheduled().count(), 0);
 }
@@ -59,14 +59,14 @@ fn picks_reach_the_scorecard_and_the_latest_change_wins() {
     pick(&mut attempt, &design, 0, "async");
     pick(&mut attempt, &design, 1, "long");
     assert_eq!(choices(&attempt, &design), "replication=async ttl=60s");
-    attempt.set_switches(&design, &design.scorecard.recommended());
+    attempt.set_switches(&design, &design.scorecard.recommended(), 0);
     pick(&mut attempt, &design, 1, "long");
     assert_eq!(choices(&attempt, &design), "demotion=on replication=strict retries=id sites=three ttl=60s");
 
     let mut progress = TrainerProgress::default();
     attempt.go_to(MockPhase::Part(1, Screen::Watch), &design, &mut progress, 5);
-    progress.record_mock_attempt("fail-over", attempt, 5);
-    assert_eq!(TrainerProgress::parse(&progress.to_json()).unwrap(), progress);
+    progress.record_mock_attempt("fail-over", attempt);
+    assert_eq!(reread(&progress.to_json()), progress);
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn the_answers_add_up_to_the_recommended_design() {
             for option in 0..part.options.len() {
                 assert_eq!(attempt.describe_departures(&design, index, option), None, "{} {index} {option}", design.id);
             }
-            attempt.pick(part, part.answer());
+            attempt.pick(part, part.answer(), 0);
         }
         let ids = attempt.choice_ids(&design);
         assert_eq!(ids.len(), design.scorecard.switches.len(), "{}", design.id);
@@ -120,4 +120,57 @@ fn a_line_says_where_a_run_departs_from_the_picks() {
     assert_eq!(attempt.describe_departures(&design, 0, 0), None);
     let line = attempt.describe_departures(&design, 2, 0).unwrap();
     assert!(line.contains("this run uses strict synchronous replication and a 20 s TTL."), "{line}");
+}
+
+#[test]
+fn the_saved_place_is_the_furthest_one_and_only_its_answer_is_timed() {
+    let design = design("kafka");
+    let mut progress = TrainerProgress::default();
+    let mut attempt = MockAttempt::default();
+    attempt.is_timed = true;
+    attempt.go_to(MockPhase::Part(2, Screen::Say), &design, &mut progress, 1_000);
+    attempt.go_to(MockPhase::Part(0, Screen::Say), &design, &mut progress, 1_010);
+    assert_eq!(attempt.phase(4), MockPhase::Part(2, Screen::Say));
+    assert_eq!(attempt.seconds_left(&design, 0, 1_020), None);
+    assert_eq!(attempt.seconds_left(&design, 2, 1_020), Some(design.parts[2].seconds - 20));
+    attempt.stop_clock(2);
+    assert_eq!(attempt.seconds_left(&design, 2, 1_020), None);
+}
+
+#[test]
+fn a_design_from_a_link_keeps_the_one_that_it_replaces() {
+    let design = design("fail-over");
+    let linked = design.scorecard.recommended();
+    let mut attempt = MockAttempt::default();
+    assert!(!attempt.has_other_design(&design, &linked));
+    pick(&mut attempt, &design, 0, "async");
+    assert!(attempt.has_other_design(&design, &linked));
+    let own = attempt.current_version();
+    attempt.add_version(attempt.with_switches(&design, &linked), 0);
+    assert!(!attempt.has_other_design(&design, &linked));
+    attempt.set_switches(&design, &linked.with(1, 0), 0);
+    assert_eq!(attempt.other_versions(), std::slice::from_ref(&own));
+    attempt.add_version(own.clone(), 0);
+    assert_eq!((attempt.current_version(), attempt.other_versions().len()), (own, 1));
+}
+
+#[test]
+fn free_play_has_the_system_of_the_run_that_was_watched() {
+    for design in designs() {
+        for (index, part) in design.parts.iter().enumerate() {
+            for (number, option) in part.options.iter().enumerate() {
+                let choices = design.choices_in_option(index, number);
+                let ids = design.scorecard.ids(&choices);
+                let place = format!("{} {} {}: {ids:?}", design.id, part.id, option.id);
+                assert!(option.sets.clone().into_iter().all(|set| ids.contains(&set)), "{place}");
+                for (switch, _) in ids.iter().enumerate().filter(|(_, (id, _))| !option.sets.contains_key(id)) {
+                    let watched = design.value_in_option(switch, index, number);
+                    assert!(watched.is_none_or(|value| value == choices.value(switch)), "{place}");
+                }
+            }
+        }
+    }
+    let design = design("fail-over");
+    let ids = design.scorecard.ids(&design.choices_in_option(0, design.parts[0].answer()));
+    assert_eq!(ids.iter().map(|(_, value)| value).collect::<Vec<_>>(), ["strict", "20s", "on", "never", "three"]);
 }

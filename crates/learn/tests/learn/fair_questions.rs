@@ -184,8 +184,8 @@ fn a_situation_without_question_kinds_is_skipped() {
     let mut situations = situations();
     situations.truncate(2);
     situations[0].kinds.clear();
-    assert_eq!(generate(&situations[..1], "", 0, 1), Err(PracticeError::NoMatchingSituation));
-    assert_eq!(generate_unseen(&situations[..1], "", 0, 1, &[]), Err(PracticeError::NoMatchingSituation));
+    assert_eq!(generate(&situations[..1], "", 0, 1), Err(PracticeError::NoQuestion));
+    assert_eq!(generate_unseen(&situations[..1], "", 0, 1, &[]), Err(PracticeError::NoQuestion));
     assert!((0..8).all(|n| generate(&situations, "", 0, n).is_ok_and(|each| each.id.starts_with(&situations[1].id))));
 }
 

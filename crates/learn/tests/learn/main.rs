@@ -35,6 +35,7 @@ mod long {
 mod paper_figures;
 mod practice;
 mod prediction_questions;
+mod progress_merge;
 mod pseudocode;
 mod pseudocode_conditions;
 mod pseudocode_folding;

@@ -8,6 +8,7 @@ use conclave_engine::sim::MILLISECOND;
 use conclave_learn::TrainerProgress;
 use conclave_learn::course::GUIDE_KEY;
 use conclave_learn::practice::{Situation, generate, parse_situations, studied};
+use conclave_learn::practice_round::{Round, Topic};
 use conclave_learn::prediction::{self, KINDS, Moment};
 use conclave_test_support::{repo, sweep};
 
@@ -145,5 +146,23 @@ fn default_practice_never_asks_for_a_duration() {
         progress.record_finished(key, 1);
         let ids: Vec<String> = studied(&situations, &progress).iter().flat_map(Situation::question_ids).collect();
         assert!(!ids.is_empty() && ids.iter().all(|id| !id.ends_with("how_long")), "{key}: {ids:?}");
+    }
+}
+
+#[test]
+fn every_topic_has_a_question_at_each_difficulty_that_it_offers() {
+    let situations = load_situations();
+    let progress = TrainerProgress::default();
+    let algorithms = situations.iter().map(|situation| situation.algorithm.as_str());
+    let mut round = Round::start(&situations, &progress, 1);
+    for id in algorithms.chain([Topic::STUDIED, ""]).collect::<std::collections::BTreeSet<_>>() {
+        let topic = Topic(id.into());
+        for level in 1..=3 {
+            round.deal(&situations, &progress, topic.clone(), level);
+            let question = round.question(&situations).unwrap();
+            let asked = situations.iter().find(|it| it.question_ids().any(|id| id == question.id)).unwrap();
+            let is_offered = topic.levels(&situations, &progress).contains(&level);
+            assert_eq!((round.level == level, asked.level == level), (is_offered, is_offered), "{id} {level}");
+        }
     }
 }

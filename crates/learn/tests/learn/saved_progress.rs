@@ -8,6 +8,13 @@ use conclave_learn::mock_attempt::{Mark, MockPhase, Screen};
 use conclave_test_support::repo;
 use std::collections::BTreeMap;
 
+/// Reads a progress file that must have no damage.
+pub fn reread(text: &str) -> TrainerProgress {
+    let read = TrainerProgress::read(text).expect("a progress file");
+    assert!(read.is_complete, "{text}");
+    read.progress
+}
+
 fn load_course() -> Course {
     Course::parse(&repo::read("assets/lessons/index.en.json")).expect("valid index")
 }
@@ -16,7 +23,7 @@ fn load_course() -> Course {
 fn load_old_storage() -> (TrainerProgress, String) {
     let text = repo::read("tests/compat/fixtures/browser/local-storage.json");
     let storage: BTreeMap<String, String> = serde_json::from_str(&text).expect("JSON");
-    (TrainerProgress::parse(&storage["conclave.trainer"]).expect("progress"), storage["conclave.practice"].clone())
+    (reread(&storage["conclave.trainer"]), storage["conclave.practice"].clone())
 }
 
 #[test]
@@ -43,8 +50,8 @@ fn the_old_practice_score_is_counted_once() {
 #[test]
 fn course_plan_and_mock_interview_progress_is_restored() {
     let text = repo::read("tests/compat/fixtures/browser/learn-progress.json");
-    let progress = TrainerProgress::parse(&text).expect("progress");
-    assert_eq!(TrainerProgress::parse(&progress.to_json()).as_ref(), Ok(&progress));
+    let progress = reread(&text);
+    assert_eq!(reread(&progress.to_json()), progress);
 
     let course = load_course();
     assert_eq!(course.finished_count(&progress), 1);

@@ -148,17 +148,24 @@ fn a_cell_is_explained_from_its_run() {
             "1",
             "lacks 1 message that broker-1 confirmed. With acks=1",
         ),
-        ("kafka", "acks=1&idempotence=off", "partition", "lost", "12", "of them after it had been replaced"),
+        ("kafka", "acks=1&idempotence=off", "partition", "lost", "12 and rising", "of them after it had been replaced"),
         ("kafka", "min_isr=1", "last-dies", "lost", "14", "With a minimum ISR of 1"),
         ("lock-service", "lock_ttl=30s", "crash", "delay", "34\u{a0}s", "only after worker-1's lock had expired"),
         ("scheduler", "unfinished=skip", "partition", "delay", "41\u{a0}s", "sched-1 had claimed it"),
         ("fail-over", "", "pause", "primaries", "200\u{a0}ms", "db-1 also accepted writes"),
         ("fail-over", "replication=async&demotion=off", "primary-dies", "lost", "2", "db-2 took over. However"),
         ("fail-over", "sites=one", "site-down", "lost", "0", "3 are only on machines that are down"),
-        ("kafka", "min_isr=3", "follower-dies", "failed", "12", "12 messages are still waiting"),
+        ("kafka", "min_isr=3", "follower-dies", "failed", "12 and rising", "12 messages are still waiting"),
         ("kafka", "min_isr=1", "last-dies", "lost", "14", "No other broker was eligible, and it was the last known"),
         ("kafka", "unclean=on", "stale-left", "lost", "7", "an unclean election took the first live broker"),
-        ("scheduler", "unique_key=off", "lease-down", "calls", "32", "Without a unique key, every claim succeeds"),
+        (
+            "scheduler",
+            "unique_key=off",
+            "lease-down",
+            "calls",
+            "32 and rising",
+            "Without a unique key, every claim succeeds",
+        ),
         ("kafka", "idempotence=off", "leader-dies", "twice", "1", "Without idempotence"),
         ("kafka", "min_isr=3", "follower-dies", "outage", "Until repaired", "The ISR is below its minimum"),
     ] {
@@ -253,7 +260,17 @@ fn every_view_and_switch_survives_its_url() {
         let choices = design.scorecard.ids(&design.scorecard.recommended());
         let run = DesignView::WorstRun { failure: "pause".into(), target: "lost".into() };
         let parts = [Screen::Choose, Screen::Watch, Screen::Say].map(|screen| DesignView::Part(2, screen));
-        for view in [DesignView::Resume, DesignView::Scorecard, DesignView::FreePlay, run].into_iter().chain(parts) {
+        for view in [
+            DesignView::Resume,
+            DesignView::Intro,
+            DesignView::Summary,
+            DesignView::Scorecard,
+            DesignView::FreePlay,
+            run,
+        ]
+        .into_iter()
+        .chain(parts)
+        {
             let origin = DesignRoute::parse(&Url::parse("#/learn/interview/mock/x?plan=60-minutes&lock=1"));
             let route = origin.leading_to(view, choices.clone());
             assert_eq!(DesignRoute::parse(&Url::parse(&route.url(&design.id))), route);

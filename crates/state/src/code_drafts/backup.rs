@@ -1,6 +1,7 @@
 //! The drafts in an exported progress file.
 
-use super::{Draft, Storage, versions};
+use super::{Draft, versions};
+use crate::work_storage::Storage;
 use conclave_custom::course::Task;
 use std::collections::BTreeMap;
 

@@ -1,6 +1,7 @@
 //! The user's saved code: a free draft, one for each course task, and one for each script that they opened and changed.
 
-use super::{Storage, versions};
+use super::versions;
+use crate::work_storage::{Slot, Storage};
 use conclave_custom::samples::RAFT;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -35,6 +36,10 @@ fn hash(text: &str) -> u64 {
 
 fn storage_key(key: &str) -> String {
     format!("{STORAGE_PREFIX}{key}")
+}
+
+pub(super) fn slot(key: &str) -> Slot {
+    Slot { key: storage_key(key), is_readable: |json| serde_json::from_str::<Draft>(json).is_ok() }
 }
 
 impl Draft {
@@ -163,7 +168,7 @@ impl Draft {
             }
             self.base = saved.base;
         }
-        if storage.write(&storage_key(&self.key), &serde_json::to_string(self).unwrap_or_default()) {
+        if slot(&self.key).write(storage, &serde_json::to_string(self).unwrap_or_default()) {
             self.base = hash(&self.text);
         }
     }

@@ -1,7 +1,7 @@
 //! Other versions of a draft, which wait until the user switches to them. They come from imports, and from edits in
 //! another tab that would otherwise have been overwritten.
 
-use super::Storage;
+use crate::work_storage::{Slot, Storage};
 
 /// Followed by the draft's key. Holds a JSON list of scripts.
 pub const STORAGE_PREFIX: &str = "draft-versions.";
@@ -10,10 +10,13 @@ fn storage_key(draft_key: &str) -> String {
     format!("{STORAGE_PREFIX}{draft_key}")
 }
 
+pub fn slot(draft_key: &str) -> Slot {
+    Slot { key: storage_key(draft_key), is_readable: |list| serde_json::from_str::<Vec<String>>(list).is_ok() }
+}
+
 /// The other versions of a draft, oldest first.
 pub fn list(storage: &impl Storage, draft_key: &str) -> Vec<String> {
-    let key = storage_key(draft_key);
-    let copies = [storage.saved(&key), storage.unsaved(&key)].into_iter().flatten();
+    let copies = slot(draft_key).copies(storage).into_iter();
     let mut versions = Vec::new();
     for text in copies.flat_map(|list| serde_json::from_str::<Vec<String>>(&list).unwrap_or_default()) {
         if !versions.contains(&text) {
@@ -39,7 +42,7 @@ pub fn remove(storage: &impl Storage, draft_key: &str, text: &str) {
     let mut versions = list(storage, draft_key);
     versions.retain(|version| version != text);
     if versions.is_empty() {
-        storage.remove(&storage_key(draft_key));
+        slot(draft_key).remove(storage);
     } else {
         save(storage, draft_key, &versions);
     }
@@ -50,5 +53,5 @@ pub fn is_unsaved(storage: &impl Storage, draft_key: &str) -> bool {
 }
 
 fn save(storage: &impl Storage, draft_key: &str, versions: &[String]) {
-    storage.write(&storage_key(draft_key), &serde_json::to_string(versions).unwrap_or_default());
+    slot(draft_key).write(storage, &serde_json::to_string(versions).unwrap_or_default());
 }

@@ -4,6 +4,8 @@ use crate::t;
 
 /// The file name for downloading the learner's progress in lessons, exercises and interview practice.
 pub const FILE_NAME: &str = "conclave-trainer.json";
+/// The name of the export of saved work that can't be read.
+pub const RAW_FILE_NAME: &str = "conclave-unreadable.json";
 
 pub fn columns() -> [&'static str; 4] {
     [

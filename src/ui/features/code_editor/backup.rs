@@ -3,18 +3,19 @@
 use super::draft_storage::{DRAFTS_PREFIX, DraftStorage};
 use super::tasks::progress;
 use crate::ui::browser::storage::saved_work;
-use conclave_custom::course::Task;
+use crate::ui::features::work_storage::WorkStorage;
 use conclave_learn::CodeProgress;
 use conclave_state::code_drafts::backup;
+use conclave_state::solved_tasks;
 
 /// The solved tasks, and all code that the user has changed.
 pub fn export() -> CodeProgress {
-    CodeProgress { solved: progress::solved_ids(), drafts: backup::export(&DraftStorage) }
+    CodeProgress { solved: solved_tasks::ids(&WorkStorage), drafts: backup::export(&DraftStorage) }
 }
 
 /// Adds the file's solved tasks and drafts. Returns whether it had any new code.
 pub fn import(code: CodeProgress) -> bool {
-    code.solved.iter().filter_map(|id| Task::by_id(id)).for_each(progress::mark_solved);
+    solved_tasks::add(&WorkStorage, &code.solved);
     backup::import(&DraftStorage, &code.drafts)
 }
 

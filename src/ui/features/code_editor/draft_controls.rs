@@ -3,6 +3,7 @@
 use super::draft_storage::DraftStorage;
 use super::leave_guard;
 use super::workspace::CodeWorkspace;
+use crate::ui::features::unreadable_work::UnreadableWork;
 use crate::ui::session::file_saving::save_file;
 use conclave_state::code_drafts::Draft;
 use conclave_text::t;
@@ -63,6 +64,7 @@ pub fn DraftNotes() -> impl IntoView {
             <button class="linkish" data-act="OpenOwnDraft" on:click=open_own>{t!("code-open-own")}</button>
             <button class="linkish" data-act="ReplaceOwnDraft" on:click=replace_own>{t!("code-replace-own")}</button>
         </p>
+        <UnreadableWork class="code-note"/>
         <Show when=move || { version_count.get() > 0 }>
             <p class="code-note">
                 <span role="alert">{move || t!("code-other-versions", count = version_count.get())}</span>

@@ -1,6 +1,8 @@
 //! Incident guides: a simulation of a production symptom, what to check, and which settings to change.
 
 use super::content_loader::{LoadState, fetch, render_loaded, render_not_found};
+use super::entry_state;
+use super::lesson::free_play;
 use super::lesson::player::LessonPlayer;
 use super::lesson::step_navigation::{Pager, StepCount, StepPanel};
 use crate::ui::widgets::linked_text::render_linked;
@@ -37,7 +39,7 @@ pub fn IncidentPage(id: String, player: LessonPlayer) -> impl IntoView {
 
 #[component]
 fn IncidentView(incident: Incident, source: IncidentSource, player: LessonPlayer) -> impl IntoView {
-    let selected = RwSignal::new(incident.run);
+    let selected = entry_state::remembered("run".into(), || incident.run);
     let error = RwSignal::new(None::<String>);
     let runs = StoredValue::new(source.runs.clone());
     let open = move |index: usize| {
@@ -46,7 +48,9 @@ fn IncidentView(incident: Incident, source: IncidentSource, player: LessonPlayer
         error
             .set(walkthrough.and_then(|walkthrough| player.start(walkthrough, 0).err().map(|error| error.to_string())));
     };
-    open(incident.run);
+    open(selected.get_untracked());
+    untrack(|| free_play::restore(player));
+    free_play::keep(player);
     let run_button = move |index: usize, name: &'static str| {
         view! { <button class="btn" aria-pressed=move || (selected.get() == index).to_string() on:click=move |_| open(index)>{name}</button> }
     };

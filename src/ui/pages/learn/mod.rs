@@ -7,6 +7,8 @@ mod coding_tasks;
 mod content_loader;
 mod course;
 mod design;
+mod double_click;
+mod entry_state;
 mod eviction_note;
 mod exercises;
 mod figure;

@@ -40,6 +40,7 @@ use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::features::run_dialogs::LazyDialogs;
 use crate::ui::features::stage::StageSignals;
+use crate::ui::features::unreadable_work::UnreadableWork;
 use crate::ui::session::{Session, frame_loop, panic_report};
 use crate::ui::widgets::alert_bar::Alerts;
 use crate::ui::widgets::glossary_tooltips::GlossaryTooltips;
@@ -162,6 +163,7 @@ fn LearnApp() -> impl IntoView {
             <main class="learn-text" id="learn-text" tabindex="-1">
                 <div class="learn-bar no-print"><PlanControls/><StageToggle/></div>
                 <UnsavedWarning/>
+                <UnreadableWork class="unsaved-warning no-print"/>
                 {page}
             </main>
             <Show when=move || !has_inline_stage.get()><StagePane signals player locked hides_headline has_stage/></Show>

@@ -1,22 +1,21 @@
 //! The practice page: generated prediction questions, filtered by algorithm and difficulty.
 
 use super::content_loader::{fetch, render_loaded};
+use super::double_click::is_second_click;
+use super::entry_state;
 use super::lesson::player::LessonPlayer;
 use super::lesson::prediction::Prediction;
 use super::trainer::storage;
 use super::trainer::tabs::PracticeTabs;
+use super::trainer::undo::UndoButton;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::Moment;
-use conclave_learn::practice::{
-    PracticeError, PracticeQuestion, Situation, generate_unseen, parse_situations, studied,
-};
+use conclave_learn::TrainerProgress;
+use conclave_learn::practice::{PracticeError, PracticeQuestion, Situation, parse_situations};
+use conclave_learn::practice_round::{Round, Topic};
+use conclave_state::progress_store::Deletion;
 use conclave_text::{Words, t};
 use leptos::prelude::*;
-
-/// The number of recent questions that are excluded from the next pick.
-const RECENT_LIMIT: usize = 10;
-/// The topic that selects what the learner has studied. The other topics are algorithms.
-const STUDIED: &str = "studied";
 
 #[component]
 pub fn PracticePage(player: LessonPlayer) -> impl IntoView {
@@ -26,9 +25,6 @@ pub fn PracticePage(player: LessonPlayer) -> impl IntoView {
 
 #[component]
 fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoView {
-    let topic = RwSignal::new(STUDIED.to_owned());
-    let level = RwSignal::new(0_u64);
-    let seed = RwSignal::new(seed_from_clock());
     let mut algorithms: Vec<String> = Vec::new();
     for situation in &situations {
         if !algorithms.contains(&situation.algorithm) {
@@ -39,43 +35,61 @@ fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoVi
     let has_studied = situations.iter().flat_map(|situation| &situation.taught_in).any(|key| progress.is_finished(key));
     let studied_label = if has_studied { t!("learn-topic-studied") } else { t!("learn-topic-basics") };
     let situations = StoredValue::new(situations);
-    let recent = StoredValue::new(Vec::<String>::new());
-    let current = RwSignal::new(None);
-    Effect::new(move |_| {
-        let (topic, level, seed) = (topic.get(), level.get(), seed.get());
-        let next = situations.with_value(|situations| {
-            recent.with_value(|recent| pick_question(situations, &topic, level, seed, recent))
-        });
-        if let Ok(next) = &next {
-            recent.update_value(|recent| {
-                recent.push(next.id.clone());
-                recent.drain(..recent.len().saturating_sub(RECENT_LIMIT));
-            });
-        }
-        current.set(Some(next));
+    let round = entry_state::remembered("practice".into(), || {
+        Round::start(&situations.read_value(), &progress, seed_from_clock())
     });
-    let on_answer = Callback::new(move |is_correct: bool| {
-        if let Some(Ok(question)) = current.get_untracked() {
-            storage::record_answer(&format!("practice/{}", question.id), is_correct);
-        }
-    });
-    let render_question = move || match current.get()? {
-        Ok(question) => Some(view! { <PracticeQuiz question player on_answer/> }.into_any()),
-        Err(error) => Some(view! { <p role="alert">{error.to_string()}</p> }.into_any()),
+    let deal = move |topic: Topic, level: u64| {
+        round.update(|round| round.deal(&situations.read_value(), &storage::load(), topic, level));
     };
-    let on_topic_change = move |event| topic.set(event_target_value(&event));
-    let on_level_change = move |event| level.set(event_target_value(&event).parse().unwrap_or(0));
-    let on_main_button = move |_| match untrack(|| player.is_answer_pending()) {
-        true => player.reveal_answer(),
-        false => seed.update(|seed| *seed += 1),
+    let current = RwSignal::new(None);
+    // The question opens its run in an effect, because navigating to a page resets the player.
+    Effect::new(move |_| current.set(Some(round.read().question(&situations.read_value()))));
+    let render = move |question: Result<PracticeQuestion, PracticeError>| match question {
+        Ok(question) => {
+            let key = format!("practice/{}", question.id);
+            let on_answer = Callback::new(move |is_correct| storage::record_answer(&key, is_correct));
+            view! { <PracticeQuiz question player on_answer/> }.into_any()
+        }
+        Err(error) => view! { <p role="alert">{error.to_string()}</p> }.into_any(),
+    };
+    let topic = Memo::new(move |_| round.read().topic.clone());
+    let level = Memo::new(move |_| round.read().level);
+    let levels = Memo::new(move |_| topic.read().levels(&situations.read_value(), &storage::watch()));
+    let on_topic_change = move |event| deal(Topic(event_target_value(&event)), level.get_untracked());
+    let on_level_change = move |event| deal(topic.get_untracked(), event_target_value(&event).parse().unwrap_or(0));
+    let topic_option = move |id: String, label: String| {
+        let option = Topic(id.clone());
+        view! { <option value=id prop:selected=move || topic.get() == option>{label}</option> }
+    };
+    let algorithm_options = algorithms.iter().map(|id| topic_option(id.clone(), algorithm_name(id))).collect_view();
+    let level_option = move |(label, value): (&'static str, u64)| {
+        let is_empty = move || value > 0 && !levels.read().contains(&value);
+        view! { <option value=value disabled=is_empty hidden=is_empty prop:selected=move || level.get() == value>{label}</option> }
+    };
+    let level_labels = [t!("learn-any"), t!("learn-easy"), t!("learn-medium"), t!("learn-hard")];
+    let level_options = level_labels.into_iter().zip(0..).map(level_option).collect_view();
+    let on_main_button = move |event| {
+        if is_second_click(&event) {
+            return;
+        }
+        if untrack(|| player.is_answer_pending()) {
+            player.reveal_answer();
+        } else {
+            deal(topic.get_untracked(), level.get_untracked());
+        }
     };
     let main_label =
         move || if player.is_answer_pending() { t!("learn-show-answer") } else { t!("learn-next-question") };
     let is_answered = move || player.is_answer_pending() || player.is_revealed();
-    let score_text = move || match storage::watch().practice_score() {
+    // An answer is saved at once, but the score must not give away the result before the run does.
+    let score = Memo::new(move |shown: Option<&(u64, u64)>| {
+        shown.copied().filter(|_| player.is_answer_pending()).unwrap_or_else(|| storage::watch().practice_score())
+    });
+    let score_text = move || match score.get() {
         (_, 0) => t!("learn-no-answers-yet").into(),
         (correct, total) => t!("learn-score", correct, total = total),
     };
+    let reset_score = |_| storage::delete(&Deletion::PracticeScore, TrainerProgress::reset_practice_score);
     view! {
         <article class="learn-column">
             <p class="crumb"><a href="#/learn">{t!("learn-title")}</a></p>
@@ -84,25 +98,20 @@ fn PracticeView(situations: Vec<Situation>, player: LessonPlayer) -> impl IntoVi
             <div class="deal-bar">
                 <label class="field"><span class="field-name">{t!("learn-topic")}</span>
                     <select class="pick" data-act="Family" on:change=on_topic_change>
-                        <option value=STUDIED>{studied_label}</option>
-                        <option value="">{t!("learn-any")}</option>
-                        {algorithms.into_iter().map(|id| {
-                            let name = algorithm_name(&id);
-                            view! { <option value=id>{name}</option> }
-                        }).collect_view()}
+                        {topic_option(Topic::STUDIED.into(), studied_label.into())}
+                        {topic_option(String::new(), t!("learn-any").into())}
+                        {algorithm_options}
                     </select>
                 </label>
                 <label class="field"><span class="field-name">{t!("learn-difficulty")}</span>
                     <select class="pick" data-act="Level" on:change=on_level_change>
-                        <option value="0">{t!("learn-any")}</option>
-                        <option value="1">{t!("learn-easy")}</option>
-                        <option value="2">{t!("learn-medium")}</option>
-                        <option value="3">{t!("learn-hard")}</option>
+                        {level_options}
                     </select>
                 </label>
-                <button class="linkish" hidden=|| storage::watch().practice_score().1 == 0 on:click=|_| storage::update(|progress, _| progress.reset_practice_score())>{t!("learn-reset-score")}</button>
+                <button class="linkish" hidden=move || score.get().1 == 0 on:click=reset_score>{t!("learn-reset-score")}</button>
+                <UndoButton deletion=Deletion::PracticeScore/>
             </div>
-            {render_question}
+            {move || current.get().map(render)}
         </article>
         <nav class="pager" aria-label=t!("learn-practice")>
             <span class="pager-count" role="status">{score_text}</span>
@@ -117,30 +126,15 @@ pub fn PracticeQuiz(question: PracticeQuestion, player: LessonPlayer, on_answer:
     let at = SeekTarget::Moment(Moment { at: question.moment.at, steps: question.done });
     player.open_paused(question.recording.clone(), at);
     let algorithm = algorithm_name(question.recording.scenario.algorithm.id());
+    let id = format!("{} {}", question.id, question.recording.scenario.seed);
     view! {
         <p class="caption" hidden=move || player.answer().is_some()><b>{algorithm}":"</b>" "{question.intro.clone()}</p>
-        <Prediction player question=question.with_node_facts() on_answer/>
+        <Prediction player id question=question.with_node_facts() on_answer/>
     }
 }
 
 fn algorithm_name(id: &str) -> String {
     Words::for_algorithm(id).algorithm_name(id)
-}
-
-/// Generates a question. Filters by `topic` and `level` (empty or 0 means any), and skips `recent` ones.
-fn pick_question(
-    situations: &[Situation],
-    topic: &str,
-    level: u64,
-    seed: u64,
-    recent: &[String],
-) -> Result<PracticeQuestion, PracticeError> {
-    let progress = storage::load();
-    let algorithm = if topic == STUDIED { "" } else { topic };
-    let pool = if topic == STUDIED { studied(situations, &progress) } else { situations.to_vec() };
-    // A visit starts with one of the easiest questions.
-    let easiest = pool.iter().map(|situation| situation.level).min().filter(|_| recent.is_empty());
-    generate_unseen(&pool, algorithm, easiest.unwrap_or(level), seed, recent)
 }
 
 /// Returns a seed that differs on each visit. It only selects a run and never affects a run's outcome.

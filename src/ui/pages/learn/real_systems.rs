@@ -1,7 +1,9 @@
 //! Pages about real systems: their election algorithms, defaults, fencing, and simulations of well-known failures.
 
 use super::content_loader::{fetch, render_loaded};
+use super::entry_state;
 use super::incidents::IncidentList;
+use super::lesson::free_play;
 use super::lesson::player::LessonPlayer;
 use super::lesson::step_navigation::{Pager, StepCount, StepPanel};
 use crate::ui::widgets::linked_text::render_linked;
@@ -45,7 +47,7 @@ pub fn SystemPage(id: String, player: LessonPlayer) -> impl IntoView {
 #[component]
 fn SystemView(system: RealSystem, player: LessonPlayer) -> impl IntoView {
     let error = RwSignal::new(None::<String>);
-    let selected = RwSignal::new(0_usize);
+    let selected = entry_state::remembered("run".into(), || 0_usize);
     let case_studies = StoredValue::new(system.case_studies.clone());
     let open = move |index: usize| {
         selected.set(index);
@@ -53,7 +55,9 @@ fn SystemView(system: RealSystem, player: LessonPlayer) -> impl IntoView {
         error
             .set(walkthrough.and_then(|walkthrough| player.start(walkthrough, 0).err().map(|error| error.to_string())));
     };
-    open(0);
+    open(selected.get_untracked());
+    untrack(|| free_play::restore(player));
+    free_play::keep(player);
     let render_button = move |(index, title): (usize, String)| {
         let is_pressed = move || (selected.get() == index).to_string();
         view! { <button class="btn" aria-pressed=is_pressed on:click=move |_| open(index)>{title}</button> }

@@ -83,6 +83,11 @@ impl Scorecard {
         pairs.map(|(switch, &value)| (switch.id.clone(), switch.values[value].id.clone())).collect()
     }
 
+    /// Names every choice, as part of a sentence.
+    pub fn list_choices(&self, choices: &Choices) -> String {
+        format_list(&self.chosen(choices).map(|value| value.phrase.clone()).collect::<Vec<_>>())
+    }
+
     /// The notes about these choices, and the reason for each value that can't be chosen next.
     pub fn remarks(&self, choices: &Choices) -> Vec<String> {
         let notes = self.notes.iter().filter(|note| self.has(choices, &note.when));
@@ -149,6 +154,19 @@ impl Design {
     pub(super) fn document(&self, choices: &Choices) -> Json {
         let base = with_overrides(self.run.clone(), &self.scorecard.run);
         self.scorecard.chosen(choices).fold(base, |document, value| with_overrides(document, &value.run))
+    }
+
+    /// The choices that give the system of a part's option. A switch that its run doesn't decide has the recommended
+    /// value.
+    pub fn choices_in_option(&self, part: usize, option: usize) -> Choices {
+        let mut ids = self.scorecard.recommended.clone();
+        for (index, switch) in self.scorecard.switches.iter().enumerate() {
+            if let Some(value) = self.value_in_option(index, part, option) {
+                ids.insert(switch.id.clone(), switch.values[value].id.clone());
+            }
+        }
+        ids.extend(self.parts[part].options[option].sets.clone());
+        self.scorecard.resolve(&ids).0
     }
 
     /// The value that a switch has in the run of a part's option. `None` if that run matches no value.

@@ -1,12 +1,16 @@
 //! Runs a failure against a user's choices, and keeps the worst score for each target.
 
 use super::{Choices, Failure, Scorecard, Script, timings};
-use crate::design::trial::{keep_units_together, simulate};
-use crate::design::{Design, Score, Target, TrialError, parse_scenario};
-use conclave_engine::playback::Recording;
+use crate::design::trial::{keep_units_together, open};
+use crate::design::{Design, Measure, Score, Target, TrialError, parse_scenario};
+use conclave_engine::playback::{Recording, headless};
 use conclave_engine::scenarios::Trigger;
-use conclave_engine::sim::Micros;
+use conclave_engine::sim::{Micros, SECOND};
 use conclave_formats::document::with_overrides;
+use conclave_text::t;
+
+/// How much longer a run is played to find out whether a count is final.
+const LOOKAHEAD: Micros = 30 * SECOND;
 
 /// A failure at one of its timings.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -27,6 +31,15 @@ pub struct Cell {
     pub score: Score,
     /// When the failure starts in the first run with this score.
     pub starts_at: Micros,
+    /// Whether the score is a count that a longer run would raise.
+    pub is_rising: bool,
+}
+
+impl Cell {
+    pub fn format(self, measure: Measure) -> String {
+        let score = measure.format_final(self.score);
+        if self.is_rising { t!("scorecard-rising", count = score) } else { score }
+    }
 }
 
 impl Design {
@@ -75,14 +88,28 @@ impl Row {
     /// # Errors
     /// The run's scenario is invalid.
     pub fn record(&mut self, run: &FailureRun, targets: &[Target]) -> Result<(), TrialError> {
-        let sim = simulate(&run.recording, run.ends_at)?;
+        let (mut sim, mut scheduler) = open(&run.recording)?;
+        headless::run_fast(sim.as_mut(), &mut scheduler, &[], run.ends_at);
+        let mut new_counts = Vec::new();
         for (index, target) in targets.iter().enumerate() {
-            let cell = Cell { score: target.measure.final_score(sim.as_ref()), starts_at: run.starts_at };
+            let score = target.measure.final_score(sim.as_ref());
+            let cell = Cell { score, starts_at: run.starts_at, is_rising: false };
             match self.cells.get_mut(index) {
-                Some(worst) if cell.score > worst.score => *worst = cell,
-                Some(_) => {}
+                Some(worst) if score > worst.score => *worst = cell,
+                Some(_) => continue,
                 None => self.cells.push(cell),
             }
+            if !target.measure.is_time() && score.amount > 0 {
+                new_counts.push(index);
+            }
+        }
+        if new_counts.is_empty() {
+            return Ok(());
+        }
+        headless::run_fast(sim.as_mut(), &mut scheduler, &[], run.ends_at + LOOKAHEAD);
+        for index in new_counts {
+            let cell = &mut self.cells[index];
+            cell.is_rising = targets[index].measure.final_score(sim.as_ref()) > cell.score;
         }
         Ok(())
     }

@@ -32,7 +32,6 @@ impl Design {
         headless::run_fast(sim.as_mut(), &mut Scheduler::new(&run.recording), &[], run.ends_at);
         let sim = sim.as_ref();
         let words = Words::for_scenario(&run.recording.scenario);
-        let score = target.measure.final_score(sim);
         let captions = self.scorecard.script(choices, failure).into_iter().flat_map(|script| &script.captions);
         let faults = action_times(&run).into_iter().zip(captions).map(|(at, caption)| Beat::new(at, caption));
         let mut beats: Vec<Beat> = faults.chain(takeovers(&words, sim, run.starts_at)).collect();
@@ -48,7 +47,7 @@ impl Design {
             from: self.from.0,
             beats,
             end: Beat::new(run.ends_at, &target.measure.explain(&words, sim)),
-            result: target.measure.format_final(score),
+            result: cell.format(target.measure),
             item_count: count_items(sim),
             errors: Vec::new(),
             recording: run.recording,

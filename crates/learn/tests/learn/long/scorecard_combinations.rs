@@ -264,6 +264,10 @@ fn a_longer_run_changes_no_verdict() {
             assert_eq!(scorecard.verdicts(failure, &longer), scorecard.verdicts(failure, row), "{place}");
             let ongoing = |row: &Row| row.cells.iter().map(|cell| cell.score.is_ongoing).collect::<Vec<_>>();
             assert_eq!(ongoing(&longer), ongoing(row), "{place}");
+            for ((target, cell), later) in scorecard.targets.iter().zip(&row.cells).zip(&longer.cells) {
+                let has_risen = !target.measure.is_time() && later.score > cell.score;
+                assert_eq!(cell.is_rising, has_risen, "{place}: {}", target.id);
+            }
         }
     }
 }

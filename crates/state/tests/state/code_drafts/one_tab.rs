@@ -2,7 +2,8 @@
 
 use super::Tab;
 use conclave_custom::samples::RAFT;
-use conclave_state::code_drafts::{Draft, Storage};
+use conclave_state::code_drafts::Draft;
+use conclave_state::work_storage::Storage;
 
 #[test]
 fn each_draft_keeps_its_own_edits() {

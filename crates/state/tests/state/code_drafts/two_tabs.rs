@@ -1,7 +1,8 @@
 //! Edits in two tabs, and the versions that a conflict leaves.
 
 use super::Tab;
-use conclave_state::code_drafts::{Draft, Storage};
+use conclave_state::code_drafts::Draft;
+use conclave_state::work_storage::Storage;
 
 /// Saves `theirs` in another tab, and then "mine" in a tab that hasn't noticed.
 fn conflict_with(theirs: &str) -> (Tab, Draft) {

@@ -1,32 +1,18 @@
 //! Remembers the solved tasks in local storage.
 
 use crate::ui::browser::storage::{saved_work, storage_key};
+use crate::ui::features::work_storage::WorkStorage;
 use conclave_custom::course::Task;
+use conclave_state::solved_tasks;
 
-/// Holds the IDs of the solved tasks, separated by spaces.
 const STORAGE_KEY: &str = storage_key!("code-course");
 
-/// The IDs of the solved tasks, in the order in which they were solved.
-pub fn solved_ids() -> Vec<String> {
-    let mut ids = Vec::new();
-    for id in saved_work::copies(STORAGE_KEY).collect::<Vec<_>>().join(" ").split_whitespace().map(String::from) {
-        if !ids.contains(&id) {
-            ids.push(id);
-        }
-    }
-    ids
-}
-
 pub fn is_solved(task: Task) -> bool {
-    solved_ids().contains(&task.id())
+    solved_tasks::ids(&WorkStorage).contains(&task.id())
 }
 
 pub fn mark_solved(task: Task) {
-    let mut ids = solved_ids();
-    if !ids.contains(&task.id()) {
-        ids.push(task.id());
-    }
-    saved_work::write(STORAGE_KEY, &ids.join(" "));
+    solved_tasks::add(&WorkStorage, &[task.id()]);
 }
 
 /// Whether closing the tab would lose a solved task. Tracks the answer.

@@ -21,12 +21,18 @@ pub struct OpenDesign {
     pub drawing: RwSignal<SystemView>,
     pub route: RwSignal<LearnRoute>,
     pub view: Memo<DesignView>,
+    /// The screen of the walkthrough that the scorecard leads back to.
+    pub last_screen: StoredValue<DesignView>,
 }
 
 impl OpenDesign {
     /// A link to another view. Without `choices`, the scorecard opens with the saved ones.
     pub fn url(self, view: DesignView, choices: Vec<(String, String)>) -> String {
         self.route.read_untracked().design.leading_to(view, choices).url(&self.design.read_value().id)
+    }
+
+    pub fn walkthrough_url(self) -> String {
+        self.url(self.last_screen.get_value(), Vec::new())
     }
 
     pub fn is_locked(self) -> bool {
@@ -44,7 +50,7 @@ impl OpenDesign {
             let design = self.design.read_value();
             let mut attempt = progress.mock_attempt(&design.id);
             edit(&mut attempt, &design, progress, now);
-            progress.record_mock_attempt(&design.id, attempt, now);
+            progress.record_mock_attempt(&design.id, attempt);
         });
     }
 }
@@ -65,7 +71,8 @@ pub fn DesignPage(
             Some(previous) if route.read().page != page => previous.clone(),
             _ => route.read().design.view.clone(),
         });
-        let open = OpenDesign { design: StoredValue::new(design), player, drawing, route, view };
+        let last_screen = StoredValue::new(DesignView::Resume);
+        let open = OpenDesign { design: StoredValue::new(design), player, drawing, route, view, last_screen };
         let scorecard = move || view! { <ScorecardView open/> };
         view! { <Show when=move || view.read().is_walkthrough() fallback=scorecard><Walkthrough open/></Show> }
             .into_any()

@@ -12,7 +12,7 @@ use leptos::prelude::*;
 
 /// Whether the built-in exercise with this ID has been solved on this device.
 pub fn was_solved(progress: &conclave_learn::TrainerProgress, id: &str) -> bool {
-    progress.get(&progress_key(id)).is_some_and(|entry| entry.correct > 0)
+    progress.get(&progress_key(id)).is_some_and(|entry| entry.correct.count() > 0)
 }
 
 #[component]

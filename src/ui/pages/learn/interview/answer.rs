@@ -1,12 +1,14 @@
 //! The answer to an interview question: its picture, three lines to remember, the spoken answer, and closed extras.
 
 use super::answer_figure::AnswerFigure;
+use crate::ui::pages::learn::entry_state;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::trade_offs::TradeOffTable;
 use crate::ui::widgets::linked_text::{render_linked, render_paragraphs};
 use conclave_learn::interview::InterviewCard;
 use conclave_text::t;
 use leptos::prelude::*;
+use std::collections::BTreeSet;
 
 /// `children` follow the spoken answer.
 #[component]
@@ -62,14 +64,28 @@ fn render_extras(card: &InterviewCard) -> AnyView {
 
 /// The points that an answer should cover, for candidates who have given their own.
 #[component]
-pub fn Checklist(points: Vec<String>) -> impl IntoView {
-    let render_point = |point: &String| {
-        view! { <li><label class="point"><input type="checkbox"/><span>{render_linked(point)}</span></label></li> }
+pub fn Checklist(question: String, points: Vec<String>) -> impl IntoView {
+    let checked = entry_state::remembered(format!("checklist {question}"), BTreeSet::<usize>::new);
+    let render_point = |(index, point): (usize, &String)| {
+        let toggle = move |event| {
+            if event_target_checked(&event) {
+                checked.write().insert(index);
+            } else {
+                checked.write().remove(&index);
+            }
+        };
+        let is_checked = move || checked.read().contains(&index);
+        view! {
+            <li><label class="point">
+                <input type="checkbox" prop:checked=is_checked on:change=toggle/><span>{render_linked(point)}</span>
+            </label></li>
+        }
     };
+    let starts_open = !checked.read_untracked().is_empty();
     view! {
-        <details class="hint-box">
+        <details class="hint-box" open=starts_open>
             <summary>{t!("answer-checklist")}</summary>
-            <ul class="points">{points.iter().map(render_point).collect_view()}</ul>
+            <ul class="points">{points.iter().enumerate().map(render_point).collect_view()}</ul>
         </details>
     }
 }

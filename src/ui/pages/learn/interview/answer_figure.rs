@@ -2,6 +2,7 @@
 
 use crate::ui::browser::history;
 use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::pages::learn::lesson::free_play;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::lesson::step_text::StepText;
 use crate::ui::pages::learn::stage_pane::InlineStage;
@@ -17,6 +18,8 @@ pub fn AnswerFigure(walkthrough: Walkthrough, key_step: usize, player: LessonPla
     if let Err(error) = player.start(walkthrough, opening_step) {
         return view! { <p role="alert">{t!("learn-question-run-failed")}{error.to_string()}"."</p> }.into_any();
     }
+    untrack(|| free_play::restore(player));
+    free_play::keep(player);
     let has_started = Memo::new(move |had_started| had_started == Some(&true) || player.step() != opening_step);
     let is_free = move || player.mode() == LessonMode::Free;
     let must_rewind = move || {

@@ -4,10 +4,11 @@ use crate::ui::pages::learn::content_loader::{fetch, render_loaded, render_not_f
 use crate::ui::pages::learn::course::progress_marks::{ProgressMeter, StepMark};
 use crate::ui::pages::learn::review::notice::ReviewNotice;
 use crate::ui::pages::learn::trainer::storage;
+use crate::ui::pages::learn::trainer::undo::UndoButton;
 use conclave_learn::TrainerProgress;
 use conclave_learn::interview::{InterviewIndex, parse_index};
-use conclave_learn::mock_attempt::MockAttempt;
 use conclave_learn::study_plan::{Activity, PlanStep, StudyPlan, card_key};
+use conclave_state::progress_store::Deletion;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -72,8 +73,10 @@ fn render_plan(index: &InterviewIndex, plan: &StudyPlan, progress: &TrainerProgr
     let steps = plan.steps.iter().zip(1..).map(render_step).collect_view();
     let start_over = (plan.finished_count(progress) > 0).then(|| {
         let plan = plan.clone();
-        view! { <button class="btn quiet" data-act="Begin" on:click=move |_| reset(&plan)>{t!("learn-mock-restart")}</button> }
+        let reset = move |_| storage::delete(&Deletion::Plan(plan.id.clone()), |progress| plan.start_over(progress));
+        view! { <button class="btn quiet" data-act="Begin" on:click=reset>{t!("learn-mock-restart")}</button> }
     });
+    let deletion = Deletion::Plan(plan.id.clone());
     let what_next = current.is_none().then(|| {
         let (href, label) = match index.plans.iter().find(|other| other.current(progress).is_some()) {
             Some(other) => (other.url(), t!("plan-next-plan", title = other.title)),
@@ -88,7 +91,7 @@ fn render_plan(index: &InterviewIndex, plan: &StudyPlan, progress: &TrainerProgr
             <p>{plan.about.clone()}</p>
             {render_meter(plan, progress)}
             <ReviewNotice/>
-            <p class="go">{render_continue_button(plan, progress)}{what_next}{start_over}</p>
+            <p class="go">{render_continue_button(plan, progress)}{what_next}{start_over}<UndoButton deletion/></p>
             <ol class="study-steps">{steps}</ol>
         </article>
     }
@@ -102,16 +105,4 @@ fn activity_name(activity: Activity) -> &'static str {
         Activity::Mock => t!("plan-activity-mock"),
         Activity::CheatSheet => t!("plan-activity-sheet"),
     }
-}
-
-/// Marks all steps as unfinished and restarts the plan's mock interviews. Ratings and reviews are kept.
-fn reset(plan: &StudyPlan) {
-    storage::update(|progress, now| {
-        for step in &plan.steps {
-            progress.reopen(&step.key());
-            if step.activity == Activity::Mock {
-                progress.record_mock_attempt(&step.id, MockAttempt::default(), now);
-            }
-        }
-    });
 }

@@ -1,9 +1,20 @@
 //! Lets candidates rate themselves after they have read the model answer to an interview question.
 
+use crate::ui::pages::learn::entry_state;
 use crate::ui::pages::learn::trainer::storage;
+use conclave_learn::ItemProgress;
 use conclave_learn::study_plan::{card_key, finish_card};
 use conclave_text::t;
 use leptos::prelude::*;
+use serde::{Deserialize, Serialize};
+
+/// A rating and its effect on the question's progress, which a second rating replaces.
+#[derive(Clone, Serialize, Deserialize)]
+struct Rating {
+    is_correct: bool,
+    before: ItemProgress,
+    after: ItemProgress,
+}
 
 #[component]
 pub fn SelfRating(
@@ -11,19 +22,20 @@ pub fn SelfRating(
     /// Whether the candidate was asked to answer before seeing the model answer.
     has_answered: bool,
 ) -> impl IntoView {
-    let rating = RwSignal::new(None::<bool>);
+    let latest = entry_state::remembered("rating".into(), || None::<Rating>);
+    let rating = Memo::new(move |_| latest.read().as_ref().map(|rating| rating.is_correct));
     let card_id = StoredValue::new(card_id);
-    // A second rating replaces the first.
-    let before = StoredValue::new(None);
     let rate = move |is_correct: bool| {
-        rating.set(Some(is_correct));
         let card_id = card_id.get_value();
         let key = card_key(&card_id);
         storage::update(|progress, now| {
-            let unrated = *before.write_value().get_or_insert(progress.get(&key).copied().unwrap_or_default());
-            progress.restore(&key, unrated);
+            if let Some(Rating { before, after, .. }) = latest.get_untracked() {
+                progress.revert(&key, before, &after);
+            }
+            let before = progress.get(&key).cloned().unwrap_or_default();
             progress.record_answer(&key, is_correct, now);
             finish_card(progress, &card_id, has_answered, now);
+            latest.set(Some(Rating { is_correct, before, after: progress.get(&key).cloned().unwrap_or_default() }));
         });
     };
     let is_pressed = move |value: bool| move || (rating.get() == Some(value)).to_string();

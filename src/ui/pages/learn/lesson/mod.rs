@@ -1,5 +1,6 @@
 //! Lessons, and the step-by-step playback that the other Learn pages share with them.
 
+pub mod free_play;
 pub mod keys;
 pub mod page;
 pub mod player;

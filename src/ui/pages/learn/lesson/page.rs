@@ -1,5 +1,6 @@
 //! The lesson page: the current step's text and question, and the navigation bar.
 
+use super::free_play;
 use super::player::LessonPlayer;
 use super::step_navigation::{FreePlayButton, Pager, StepDots, StepQuestion};
 use super::step_text::{LessonHeading, StepText};
@@ -32,6 +33,8 @@ fn LessonView(
     let offers_duel = !locked && lesson.walkthrough.recording.scenario.is_single_decree();
     let start_step = lesson.walkthrough.step_numbers().index(route.with_untracked(|route| route.step));
     let error = player.start(lesson.walkthrough, start_step).err().map(|error| error.to_string());
+    untrack(|| free_play::restore(player));
+    free_play::keep(player);
     let show_questions = route.with_untracked(|route| !route.view.skip_questions);
     sync_step_with_url(player, route, LearnPage::Lesson(id.clone()));
     save_progress(player, route, &id);
@@ -83,21 +86,23 @@ pub fn lesson_moment(player: LessonPlayer, location: Memo<LearnPage>) -> LessonM
     }
 }
 
-/// Saves the step that the learner is at, and marks the lesson as finished at its last step.
+/// Saves the step that the learner is at. Going on to the last step finishes the lesson, but jumping there doesn't.
 fn save_progress(player: LessonPlayer, route: RwSignal<LearnRoute>, id: &str) {
     let (page, key) = (LearnPage::Lesson(id.to_owned()), lesson_key(id));
-    Effect::new(move |_| {
+    Effect::new(move |previous_step: Option<usize>| {
         let step = player.step();
-        let step_count = player.step_count();
+        let is_last = step == player.last_step();
         // The player is reset or belongs to another page while the learner navigates away.
-        if step_count == 0 || route.with_untracked(|route| route.page != page) {
-            return;
+        let is_open = player.has_steps() && route.with_untracked(|route| route.page == page);
+        if !is_open || (is_last && previous_step != step.checked_sub(1)) {
+            return step;
         }
         storage::update(|progress, now| {
             progress.record_position(&key, player.step_numbers().number(step), now);
-            if step + 1 == step_count {
+            if is_last {
                 progress.record_finished(&key, now);
             }
         });
+        step
     });
 }

@@ -1,6 +1,7 @@
 //! A multiple-choice question about what happens next. After the user chooses, the run plays on to reveal the answer.
 
 use super::player::LessonPlayer;
+use crate::ui::pages::learn::entry_state;
 use crate::ui::widgets::rule_link::RuleLink;
 use conclave_engine::sim::EventId;
 use conclave_learn::prediction::{Choice, Question};
@@ -9,17 +10,20 @@ use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 
+const STATE_NAME: &str = "prediction";
+
 #[component]
 pub fn Prediction(
     player: LessonPlayer,
+    /// Tells the question apart from the others on this page, so that a reload can restore its answer.
+    id: String,
     question: Question,
-    /// Called once when the user answers the prediction question, with `true` if the answer was correct.
+    /// Called as soon as the user answers the prediction question, with `true` if the answer was correct.
     on_answer: Callback<bool>,
 ) -> impl IntoView {
     let selected = Memo::new(move |_| player.answer());
     let correct = question.correct;
     let is_revealed = Memo::new(move |_| player.is_revealed());
-    let reported = RwSignal::new(false);
     let feedback_box: NodeRef<html::Div> = NodeRef::new();
     Effect::new(move |_| {
         if let Some(element) = feedback_box.get() {
@@ -30,17 +34,16 @@ pub fn Prediction(
             }
         }
     });
-    Effect::new(move |_| {
-        if let (true, false, Some(answer)) = (player.is_revealed(), reported.get_untracked(), selected.get()) {
-            reported.set(true);
-            on_answer.run(answer == correct);
-        }
-    });
     let question = StoredValue::new(question);
+    let id = StoredValue::new(id);
+    Effect::new(move |_| untrack(|| restore_answer(player, &id.get_value(), &question.get_value())));
     let choose = move |index: usize| {
-        if selected.get_untracked().is_none() {
-            question.with_value(|question| player.choose(question, index));
+        if selected.get_untracked().is_some() {
+            return;
         }
+        question.with_value(|question| player.choose(question, index));
+        entry_state::save(STATE_NAME, &(id.get_value(), index));
+        on_answer.run(index == correct);
     };
     let render_choice = move |(index, choice): (usize, Choice)| {
         let mark = move || match (is_revealed.get(), index == correct, selected.get() == Some(index)) {
@@ -113,5 +116,14 @@ pub fn Prediction(
             {cue}
             {feedback}
         </fieldset>
+    }
+}
+
+/// Shows the answer that the user gave before a reload or Back. It has already been counted.
+fn restore_answer(player: LessonPlayer, id: &str, question: &Question) {
+    let Some((saved_id, choice)) = entry_state::load::<(String, usize)>(STATE_NAME) else { return };
+    if saved_id == id && choice < question.choices.len() && player.answer().is_none() {
+        player.choose(question, choice);
+        player.reveal_answer();
     }
 }

@@ -72,7 +72,11 @@ pub fn StepQuestion(player: LessonPlayer, on_answer: Callback<bool>) -> impl Int
         player.question(player.step())
     });
     let is_due = Memo::new(move |_| player.mode() != LessonMode::Free && !player.is_approaching());
-    move || question.get().filter(|_| is_due.get()).map(|question| view! { <Prediction player question on_answer/> })
+    move || {
+        let question = question.get().filter(|_| is_due.get())?;
+        let id = untrack(|| player.step()).to_string();
+        Some(view! { <Prediction player id question on_answer/> })
+    }
 }
 
 /// The walkthrough's Back and Next buttons, around `children`. With `show_questions`, Next becomes Skip while the

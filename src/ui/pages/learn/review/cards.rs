@@ -1,9 +1,10 @@
 //! The three kinds of card in a review.
 
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded, render_not_found};
+use crate::ui::pages::learn::double_click::is_second_click;
 use crate::ui::pages::learn::interview::answer::{Answer, Checklist};
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
-use crate::ui::pages::learn::practice::{PracticeQuiz, seed_from_clock};
+use crate::ui::pages::learn::practice::PracticeQuiz;
 use crate::ui::pages::learn::route::reset_scroll_and_focus;
 use crate::ui::pages::learn::stage_pane::InlineStage;
 use conclave_learn::design::Design;
@@ -14,7 +15,14 @@ use conclave_text::t;
 use leptos::prelude::*;
 use web_sys::MouseEvent;
 
-pub fn render_card(card: ReviewCard, player: LessonPlayer, on_rate: Callback<bool>, on_next: Callback<()>) -> AnyView {
+/// `seed` selects the run of a practice question.
+pub fn render_card(
+    card: ReviewCard,
+    seed: u64,
+    player: LessonPlayer,
+    on_rate: Callback<bool>,
+    on_next: Callback<()>,
+) -> AnyView {
     let on_done = Callback::new(move |is_correct| {
         on_rate.run(is_correct);
         on_next.run(());
@@ -30,7 +38,7 @@ pub fn render_card(card: ReviewCard, player: LessonPlayer, on_rate: Callback<boo
         }
         ReviewCard::Practice(id) => {
             render_loaded(fetch("lessons/practice.json".into(), parse_situations), move |all| {
-                let Some(question) = regenerate(&all, &id, seed_from_clock()) else { return missing() };
+                let Some(question) = regenerate(&all, &id, seed) else { return missing() };
                 view! { <PracticeCard question player on_rate on_next/> }.into_any()
             })
         }
@@ -45,8 +53,9 @@ fn QuestionCard(card: InterviewCard, player: LessonPlayer, on_done: Callback<boo
         if !is_revealed.get() {
             return view! { <p>{t!("review-recall-lines")}</p> }.into_any();
         }
+        let question = card.title.clone();
         let points = card.points.clone();
-        view! { <Answer card=card.clone() player><Checklist points/></Answer> }.into_any()
+        view! { <Answer card=card.clone() player><Checklist question points/></Answer> }.into_any()
     };
     view! {
         <article class="answer-card"><header><h1>{title}</h1></header>{body}</article>
@@ -82,7 +91,7 @@ fn RevealAndRate(is_revealed: RwSignal<bool>, on_done: Callback<bool>) -> impl I
     };
     let rate = move |event: MouseEvent, is_correct| {
         // The ratings take the place of Show answer, so a double click on it would rate the card unread.
-        if event.detail() < 2 {
+        if !is_second_click(&event) {
             on_done.run(is_correct);
         }
     };
@@ -104,7 +113,12 @@ fn PracticeCard(
     on_next: Callback<()>,
 ) -> impl IntoView {
     let label = move || if player.is_revealed() { t!("learn-next") } else { t!("learn-show-answer") };
-    let advance = move |_| if player.is_revealed() { on_next.run(()) } else { player.reveal_answer() };
+    let advance = move |event| {
+        if is_second_click(&event) {
+            return;
+        }
+        if player.is_revealed() { on_next.run(()) } else { player.reveal_answer() }
+    };
     view! {
         <article class="answer-card">
             <header><h1>{t!("review-predict")}</h1></header>

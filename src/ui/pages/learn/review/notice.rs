@@ -1,6 +1,6 @@
 //! Announces the next review.
 
-use crate::ui::browser::timers::on_interval;
+use crate::ui::browser::timers::{now_s, on_interval};
 use crate::ui::pages::learn::trainer::storage;
 use conclave_learn::review::Review;
 use conclave_text::messages::trainer::next_review;
@@ -20,7 +20,7 @@ pub fn ReviewNotice(
     on_interval(REFRESH_INTERVAL_MS, move || clock.notify());
     let review = Memo::new(move |_| {
         clock.track();
-        Review::next(&storage::watch(), storage::now_s())
+        Review::next(&storage::watch(), now_s())
     });
     let is_due = move || review.get().is_some_and(|review| review.wait_s == 0);
     let text = move || review.get().map(|review| next_review(review.cards.len(), review.wait_s));

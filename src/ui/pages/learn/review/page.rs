@@ -2,53 +2,71 @@
 
 use super::cards::render_card;
 use super::notice::ReviewNotice;
+use crate::ui::browser::timers::now_s;
+use crate::ui::pages::learn::entry_state;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
+use crate::ui::pages::learn::practice::seed_from_clock;
 use crate::ui::pages::learn::route::reset_scroll_and_focus;
 use crate::ui::pages::learn::tab_title::update_tab_title;
 use crate::ui::pages::learn::trainer::storage;
 use conclave_learn::review::{Review, ReviewCard};
 use conclave_text::t;
 use leptos::prelude::*;
+use serde::{Deserialize, Serialize};
 
-fn next_cards() -> Vec<ReviewCard> {
-    Review::next(&storage::load(), storage::now_s()).map(|review| review.cards).unwrap_or_default()
+/// One pass through the cards. They are fixed at the start, because each rating changes what is due.
+#[derive(Serialize, Deserialize)]
+struct Pass {
+    card_keys: Vec<String>,
+    position: usize,
+    ratings: Vec<bool>,
+    /// Selects the runs of the practice questions.
+    seed: u64,
+}
+
+impl Pass {
+    fn start() -> Pass {
+        let cards = Review::next(&storage::load(), now_s()).map(|review| review.cards).unwrap_or_default();
+        let card_keys = cards.iter().map(ReviewCard::key).collect();
+        Pass { card_keys, position: 0, ratings: Vec::new(), seed: seed_from_clock() }
+    }
+
+    fn card(&self) -> Option<ReviewCard> {
+        ReviewCard::from_key(self.card_keys.get(self.position)?)
+    }
 }
 
 #[component]
 pub fn ReviewPage(player: LessonPlayer) -> impl IntoView {
-    // The list is fixed at the start, because each rating changes what is due.
-    let cards = RwSignal::new(next_cards());
-    let position = RwSignal::new(0_usize);
-    let ratings = RwSignal::new(Vec::new());
-    let current = Memo::new(move |_| cards.read().get(position.get()).cloned());
+    let pass = entry_state::remembered("review".into(), Pass::start);
+    let current = Memo::new(move |_| pass.read().card());
     Effect::new(move |_| {
         current.track();
         update_tab_title();
     });
-    let go_to = move |next: usize| {
+    let move_on = move |change: fn(&mut Pass)| {
         player.session().pause();
         player.reset();
-        position.set(next);
+        pass.update(change);
         reset_scroll_and_focus();
     };
-    let on_next = Callback::new(move |()| go_to(position.get_untracked() + 1));
-    let on_restart = Callback::new(move |()| {
-        cards.set(next_cards());
-        ratings.write().clear();
-        go_to(0);
-    });
+    let on_next = Callback::new(move |()| move_on(|pass| pass.position += 1));
+    let on_restart = Callback::new(move |()| move_on(|pass| *pass = Pass::start()));
     let render = move |card: Option<ReviewCard>| {
         let Some(card) = card else {
-            return view! { <Summary ratings=ratings.get_untracked() on_restart/> }.into_any();
+            let ratings = pass.read_untracked().ratings.clone();
+            return view! { <Summary ratings on_restart/> }.into_any();
         };
         let key = card.key();
         let on_rate = Callback::new(move |is_correct| {
             storage::update(|progress, now| progress.record_review(&key, is_correct, now));
-            ratings.write().push(is_correct);
+            pass.write().ratings.push(is_correct);
         });
-        render_card(card, player, on_rate, on_next)
+        let seed = pass.read_untracked().seed;
+        render_card(card, seed, player, on_rate, on_next)
     };
-    let position_text = move || t!("review-position", number = position.get() + 1, total = cards.read().len());
+    let position_text =
+        move || t!("review-position", number = pass.read().position + 1, total = pass.read().card_keys.len());
     view! {
         <Show when=move || current.read().is_some()>
             <div class="learn-bar">

@@ -3,7 +3,7 @@
 use super::storage;
 use crate::ui::browser::downloads::download_url;
 use crate::ui::features::code_editor::{backup as code, leave_guard};
-use conclave_learn::TrainerProgress;
+use conclave_learn::{ReadProgress, TrainerProgress};
 use conclave_text::messages::trainer::FILE_NAME;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -21,13 +21,21 @@ pub fn export() {
 }
 
 /// Merges an exported file into the stored work. Returns a message for the user.
-pub fn import(text: &str) -> &'static str {
-    let Ok((imported, imported_code)) = TrainerProgress::parse_with_code(text) else {
-        return t!("trainer-import-failed");
+pub fn import(text: &str) -> String {
+    let Ok(ReadProgress { progress: imported, code: imported_code, is_complete }) = TrainerProgress::read(text) else {
+        return t!("trainer-import-failed").into();
     };
     imported_code.drafts.values().flatten().for_each(|text| leave_guard::mark_exported(text));
+    let version_count = storage::load().other_version_count();
     storage::update(|progress, _| progress.merge(imported));
-    if code::import(imported_code) { t!("trainer-imported-with-code") } else { t!("trainer-imported") }
+    let mut sentences = vec![if is_complete { t!("trainer-imported") } else { t!("trainer-imported-partly") }];
+    if storage::load().other_version_count() > version_count {
+        sentences.push(t!("trainer-imported-designs"));
+    }
+    if code::import(imported_code) {
+        sentences.push(t!("trainer-imported-code"));
+    }
+    sentences.join(" ")
 }
 
 /// A warning that stays visible while closing the tab would lose work.

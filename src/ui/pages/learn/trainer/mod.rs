@@ -4,3 +4,4 @@ pub mod backup;
 pub mod page;
 pub mod storage;
 pub mod tabs;
+pub mod undo;

@@ -1,10 +1,12 @@
 //! The review view of Practice: the next review, progress totals, and export, import and deletion of the data.
 
 use super::tabs::PracticeTabs;
+use super::undo::UndoButton;
 use super::{backup, storage};
 use crate::ui::browser::scope::{finish_for_app, spawn};
 use crate::ui::pages::learn::eviction_note::EvictionNote;
 use crate::ui::pages::learn::review::notice::ReviewNotice;
+use conclave_state::progress_store::Deletion;
 use conclave_text::messages::trainer;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -29,13 +31,18 @@ pub fn TrainerPage() -> impl IntoView {
             let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()).unwrap_or_default();
             backup::import(&text)
         });
-        spawn(async move { status.set(message.await.into()) });
+        spawn(async move { status.set(message.await) });
         // Clear the input so that selecting the same file again fires a change event.
         input.set_value("");
     };
     let on_delete = move |_| {
-        storage::clear();
+        storage::delete(&Deletion::All, std::mem::take);
         status.set(t!("trainer-deleted").into());
+    };
+    let on_undo = Callback::new(move |()| status.set(t!("trainer-restored").into()));
+    let on_forget = move |_| {
+        storage::forget_deleted();
+        status.set(t!("trainer-forgotten").into());
     };
     view! {
         <article class="learn-paper trainer">
@@ -58,6 +65,13 @@ pub fn TrainerPage() -> impl IntoView {
                 <button class="btn quiet" data-act="Erase" on:click=on_delete>{t!("trainer-delete")}</button>
             </div>
             <p role="status">{status}</p>
+            <Show when=|| storage::can_undo(&Deletion::All)>
+                <p>{t!("trainer-deleted-kept")}</p>
+                <p class="go">
+                    <UndoButton deletion=Deletion::All on_undo/>
+                    <button class="linkish" on:click=on_forget>{t!("trainer-forget")}</button>
+                </p>
+            </Show>
         </article>
     }
 }

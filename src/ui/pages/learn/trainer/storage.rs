@@ -1,34 +1,17 @@
 //! Keeps the learner's progress in local storage. It never leaves the browser.
 
-use crate::ui::browser::storage::{Area, saved_work, storage_key};
+use crate::ui::browser::storage::{saved_work, storage_key};
+use crate::ui::browser::timers::now_s;
+use crate::ui::features::work_storage::WorkStorage;
 use conclave_learn::TrainerProgress;
-use conclave_learn::course::GUIDE_KEY;
 use conclave_learn::review::Review;
+use conclave_state::progress_store::{self, Deletion};
 
+/// It also starts the keys of what was deleted from the progress.
 const STORAGE_KEY: &str = storage_key!("trainer");
-/// Earlier releases kept the practice score under this key. It moves into the progress on the next save.
-const LEGACY_SCORE_KEY: &str = storage_key!("practice");
-/// The guide is a static page, which only sets this flag. It too moves into the progress on the next save.
-const GUIDE_FLAG_KEY: &str = storage_key!("guide-read");
 
-/// Seconds since the Unix epoch.
-pub fn now_s() -> u64 {
-    (js_sys::Date::now() / 1_000.0) as u64
-}
-
-/// Loads the saved progress, which is empty if the stored content is invalid.
 pub fn load() -> TrainerProgress {
-    let mut progress = TrainerProgress::default();
-    for copy in saved_work::copies(STORAGE_KEY).filter_map(|text| TrainerProgress::parse(&text).ok()) {
-        progress.merge(copy);
-    }
-    if let Some(score) = Area::Local.get(LEGACY_SCORE_KEY) {
-        progress.absorb_legacy_score(&score);
-    }
-    if Area::Local.get(GUIDE_FLAG_KEY).is_some() {
-        progress.record_finished(GUIDE_KEY, now_s());
-    }
-    progress
+    progress_store::load(&WorkStorage, now_s())
 }
 
 /// Loads the saved progress, and reruns the calling view or effect whenever any tab changes it.
@@ -39,12 +22,8 @@ pub fn watch() -> TrainerProgress {
 
 /// Applies `change` to the learner's progress and saves the result. `change` also receives the current time in seconds.
 pub fn update(change: impl FnOnce(&mut TrainerProgress, u64)) {
-    let mut progress = load();
-    change(&mut progress, now_s());
-    if saved_work::write(STORAGE_KEY, &progress.to_json()) {
-        Area::Local.remove(LEGACY_SCORE_KEY);
-        Area::Local.remove(GUIDE_FLAG_KEY);
-    }
+    let now = now_s();
+    progress_store::update(&WorkStorage, now, |progress| change(progress, now));
 }
 
 /// Whether closing the tab would lose progress. Tracks the answer.
@@ -52,10 +31,23 @@ pub fn has_unsaved() -> bool {
     saved_work::has_unsaved(STORAGE_KEY)
 }
 
-pub fn clear() {
-    Area::Local.remove(LEGACY_SCORE_KEY);
-    Area::Local.remove(GUIDE_FLAG_KEY);
-    saved_work::remove(STORAGE_KEY);
+/// Deletes the progress that `remove` takes out and returns. An `UndoButton` restores it.
+pub fn delete(deletion: &Deletion, remove: impl FnOnce(&mut TrainerProgress) -> TrainerProgress) {
+    progress_store::delete(&WorkStorage, now_s(), deletion, remove);
+}
+
+/// Tracks the answer.
+pub fn can_undo(deletion: &Deletion) -> bool {
+    saved_work::track(STORAGE_KEY);
+    progress_store::can_undo(&WorkStorage, deletion)
+}
+
+pub fn undo(deletion: &Deletion) {
+    progress_store::undo(&WorkStorage, now_s(), deletion);
+}
+
+pub fn forget_deleted() {
+    progress_store::forget_deleted(&WorkStorage);
 }
 
 pub fn record_answer(id: &str, is_correct: bool) {

@@ -7,6 +7,7 @@ use crate::ui::browser::timers::{sleep, wall_clock_ms};
 use crate::ui::pages::learn::design::page::OpenDesign;
 use conclave_learn::design::scorecard::{Choices, Price, Row};
 use conclave_learn::design::{DesignView, TrialError};
+use conclave_learn::mock_attempt::DesignVersion;
 use conclave_render::picture::{SystemPart, SystemView};
 use leptos::prelude::*;
 
@@ -32,6 +33,8 @@ pub struct Selection {
 pub struct Bench {
     pub open: OpenDesign,
     pub choices: RwSignal<Choices>,
+    /// Whether the choices aren't those of the saved design, which they then leave as it is.
+    pub is_detached: RwSignal<bool>,
     /// What was wrong with the choices in the link or the saved progress.
     pub problems: RwSignal<Vec<String>>,
     /// The latest complete table. It lags behind `choices` while the next one is computed.
@@ -47,6 +50,7 @@ impl Bench {
         let bench = Bench {
             open,
             choices: RwSignal::new(choices),
+            is_detached: RwSignal::new(false),
             problems: RwSignal::new(problems),
             results: RwSignal::new(None),
             previous: RwSignal::new(None),
@@ -65,6 +69,12 @@ impl Bench {
                 untrack(|| bench.follow_url(&route.design.choices));
             }
         });
+        // Another tab may change the saved design.
+        Effect::new(move |_| {
+            if bench.differs_from_saved() {
+                bench.is_detached.set_if_changed(true);
+            }
+        });
         // A rerun of the effect cancels its task, so the last change wins.
         Effect::new(move |_| spawn(bench.update_results(bench.choices.get())));
         bench
@@ -76,14 +86,38 @@ impl Bench {
         }
         let (choices, problems) = read_choices(self.open);
         self.choices.set_if_changed(choices);
+        self.is_detached.set_if_changed(self.differs_from_saved());
         self.problems.set(problems);
         if linked.is_empty() {
             self.write_url();
         }
     }
 
+    fn differs_from_saved(self) -> bool {
+        self.open.attempt().has_other_design(&self.open.design.read_value(), &self.choices.read_untracked())
+    }
+
     pub fn choose(self, choices: Choices) {
-        self.open.save(&|attempt, design, _, _| attempt.set_switches(design, &choices));
+        if !self.is_detached.get_untracked() {
+            self.open.save(&|attempt, design, _, now| attempt.set_switches(design, &choices, now));
+        }
+        self.show(choices);
+    }
+
+    /// Makes the choices on screen the saved design. The one that they replace is kept as another version.
+    pub fn adopt_choices(self) {
+        let version = self.open.attempt().with_switches(&self.open.design.read_value(), &self.choices.read());
+        self.switch_to(&version);
+    }
+
+    pub fn switch_to(self, version: &DesignVersion) {
+        self.open.save(&|attempt, _, _, now| attempt.add_version(version.clone(), now));
+        let design = self.open.design.read_value();
+        self.is_detached.set(false);
+        self.show(design.scorecard.resolve(&self.open.attempt().choice_ids(&design)).0);
+    }
+
+    fn show(self, choices: Choices) {
         self.choices.set(choices);
         self.problems.set(Vec::new());
         self.write_url();

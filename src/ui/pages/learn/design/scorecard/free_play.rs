@@ -5,6 +5,8 @@ use super::switches::{Problems, Switches};
 use super::table::Badge;
 use crate::ui::browser::media::{has_touch_screen, prefers_reduced_motion};
 use crate::ui::features::failover::FailoverRows;
+use crate::ui::pages::learn::lesson::free_play;
+use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::session::Session;
 use conclave_engine::playback::SeekTarget;
 use conclave_formats::replay::replay_until;
@@ -20,8 +22,9 @@ pub fn FreePlay(bench: Bench) -> impl IntoView {
     let title = bench.open.design.read_value().title.clone();
     Effect::new(move |_| {
         bench.choices.track();
-        untrack(|| start(bench));
+        untrack(|| start(bench, free_play::restore));
     });
+    free_play::keep(bench.open.player);
     let has_fault = Memo::new(move |_| session.with_sim_tracked(|sim| !sim.history().actions.is_empty()));
     let has_failover = move || {
         has_fault.get()
@@ -42,15 +45,15 @@ pub fn FreePlay(bench: Bench) -> impl IntoView {
             <details hidden=move || !has_failover()><summary>{t!("design-failover")}</summary><FailoverRows session/></details>
         </article>
         <nav class="pager design-controls" aria-label=t!("design-controls")>
-            <button class="btn" data-act="Reset" on:click=move |_| start(bench)>{t!("design-reset")}</button>
-            <a class="btn" href=bench.open.url(DesignView::Resume, Vec::new())>{t!("scorecard-to-walkthrough")}</a>
+            <button class="btn" data-act="Reset" on:click=move |_| start(bench, |_| {})>{t!("design-reset")}</button>
+            <a class="btn" href=bench.open.walkthrough_url()>{t!("scorecard-to-walkthrough")}</a>
             <a class="btn primary" href=move || bench.url(DesignView::Scorecard)>{t!("scorecard-title")}</a>
         </nav>
     }
 }
 
-/// Hands the user the system with their choices, healthy and at work.
-fn start(bench: Bench) {
+/// Hands the user the system with their choices, healthy and at work, unless `resume` then opens a later state.
+fn start(bench: Bench, resume: fn(LessonPlayer)) {
     let Ok((recording, from)) = bench.open.design.read_value().healthy_run(&bench.choices.read_untracked()) else {
         return;
     };
@@ -60,6 +63,7 @@ fn start(bench: Bench) {
     bench.draw_system(None);
     player.open_paused(recording, SeekTarget::At(from));
     player.take_control();
+    resume(player);
     player.session().set_nearest_speed(speed);
     player.session().set_playing(!prefers_reduced_motion());
 }

@@ -4,6 +4,7 @@ mod bench;
 mod detail;
 mod free_play;
 mod overview;
+mod saved_design;
 mod switches;
 mod table;
 mod worst_run;

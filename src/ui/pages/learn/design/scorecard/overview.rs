@@ -1,6 +1,7 @@
 //! The scorecard's main view: the switches beside the table.
 
 use super::bench::Bench;
+use super::saved_design::OtherVersions;
 use super::switches::{Problems, Switches};
 use super::table::Table;
 use crate::ui::pages::learn::content_loader::{LoadState, fetch};
@@ -37,6 +38,7 @@ pub fn Overview(bench: Bench) -> impl IntoView {
                 <Problems bench/>
                 <Switches bench/>
                 <p class="scorecard-price"><b>{t!("scorecard-price")}</b>" "{price}</p>
+                <OtherVersions bench/>
             </section>
             <section class="scorecard-results" aria-busy=move || (!bench.is_current()).to_string() aria-label=t!("scorecard-results")>
                 <Table bench/>
@@ -45,7 +47,7 @@ pub fn Overview(bench: Bench) -> impl IntoView {
                 <Simplifications open/>
             </section>
             <nav class="pager design-controls" aria-label=t!("design-controls")>
-                <a class="btn" href=open.url(DesignView::Resume, Vec::new())>{t!("scorecard-to-walkthrough")}</a>
+                <a class="btn" href=open.walkthrough_url()>{t!("scorecard-to-walkthrough")}</a>
                 <a class="btn" data-act="Take" hidden=open.is_locked() href=move || bench.url(DesignView::FreePlay)>{t!("design-break")}</a>
             </nav>
         </article>

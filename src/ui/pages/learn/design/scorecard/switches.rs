@@ -1,6 +1,7 @@
 //! The switches of a design, with the notes on their positions.
 
 use super::bench::Bench;
+use super::saved_design::DetachedNote;
 use conclave_learn::design::scorecard::{Switch, SwitchValue};
 use leptos::prelude::*;
 
@@ -38,6 +39,7 @@ pub fn Switches(bench: Bench) -> impl IntoView {
         remarks.into_iter().map(|text| view! { <li>{text}</li> }).collect_view()
     };
     view! {
+        <DetachedNote bench/>
         <div class="design-switches">{design.read_value().scorecard.switches.iter().enumerate().map(group).collect_view()}</div>
         <ul class="design-switch-notes">{notes}</ul>
     }

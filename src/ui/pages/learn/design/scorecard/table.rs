@@ -27,18 +27,19 @@ pub fn focus_open_row() {
 pub fn Table(bench: Bench) -> impl IntoView {
     let design = bench.open.design.read_value();
     let heading = |target: &Target| view! { <th scope="col">{target.label.clone()}" "<small>{target.describe_limit()}</small></th> };
-    // Until the user opens a row, the one that most needs an explanation is open, if there is room.
-    let has_room = !is_phone_width();
+    // Until the user opens or closes a row, the one that most needs an explanation is open, if there is room.
+    let opens_by_itself = RwSignal::new(!is_phone_width());
     let opened = Memo::new(move |_| {
         let notable = || {
             let results = bench.results.read();
-            let rows = &results.as_ref().filter(|_| has_room)?.rows;
+            let rows = &results.as_ref().filter(|_| opens_by_itself.get())?.rows;
             let failure = bench.open.design.read_value().scorecard.main_failure(rows)?;
             Some(Selection { failure, target: None })
         };
         bench.selection.get().or_else(notable)
     });
-    let rows = (0..design.scorecard.failures.len()).map(|failure| view! { <FailureRow bench failure opened/> });
+    let rows = (0..design.scorecard.failures.len())
+        .map(|failure| view! { <FailureRow bench failure opened opens_by_itself/> });
     view! {
         <table class="scorecard-table">
             <thead>
@@ -50,7 +51,12 @@ pub fn Table(bench: Bench) -> impl IntoView {
 }
 
 #[component]
-fn FailureRow(bench: Bench, failure: usize, opened: Memo<Option<Selection>>) -> impl IntoView {
+fn FailureRow(
+    bench: Bench,
+    failure: usize,
+    opened: Memo<Option<Selection>>,
+    opens_by_itself: RwSignal<bool>,
+) -> impl IntoView {
     let design = bench.open.design;
     let target_count = design.read_value().scorecard.targets.len();
     let row = Memo::new(move |_| Some(bench.results.read().as_ref()?.rows[failure].clone()));
@@ -60,7 +66,8 @@ fn FailureRow(bench: Bench, failure: usize, opened: Memo<Option<Selection>>) -> 
         selection.target.or_else(|| Some(scorecard.main_target(&scorecard.failures[failure], row.read().as_ref()?)))
     });
     let toggle = move |_| {
-        let is_open = bench.selection.get().is_some_and(|selection| selection.failure == failure);
+        let is_open = opened.get().is_some_and(|selection| selection.failure == failure);
+        opens_by_itself.set(false);
         bench.selection.set(Some(Selection { failure, target: None }).filter(|_| !is_open));
         if !is_open && is_phone_width() {
             on_next_frame(focus_open_row);
@@ -104,11 +111,11 @@ fn Cell(
     let label =
         view! { <span class="scorecard-label">{goal.label.clone()}" "<small>{goal.describe_limit()}</small></span> };
     let content = move || {
-        let score = row.read().as_ref()?.cells[target].score;
-        let verdict = design.read_value().scorecard.failures[failure].judge(&goal, score);
-        let before = bench.previous.read().as_ref().map(|results| results.rows[failure].cells[target].score);
-        let text = goal.measure.format_final(score);
-        let was = before.map(|before| goal.measure.format_final(before)).filter(|before| *before != text);
+        let cell = row.read().as_ref()?.cells[target];
+        let verdict = design.read_value().scorecard.failures[failure].judge(&goal, cell.score);
+        let before = bench.previous.read().as_ref().map(|results| results.rows[failure].cells[target]);
+        let text = cell.format(goal.measure);
+        let was = before.map(|before| before.format(goal.measure)).filter(|before| *before != text);
         let was = was.map(|value| view! { " "<small class="scorecard-was">{t!("scorecard-was", value = mid_sentence(&value))}</small> });
         Some(view! { <Badge verdict text/>{was} })
     };

@@ -21,7 +21,10 @@ pub fn WorstRun(bench: Bench, failure: String, target: String) -> impl IntoView 
     let column = design.scorecard.targets.iter().position(|known| known.id == target);
     let title = design.title.clone();
     add_capturing_listener(&window(), "keydown", move |event: KeyboardEvent| {
-        if event.key() == "Escape" && dom::query("dialog[open],.menu").is_none() {
+        // In the search form, Escape closes the suggestions.
+        let is_in_form =
+            dom::target_element(&event).is_some_and(|target| matches!(target.closest("form"), Ok(Some(_))));
+        if event.key() == "Escape" && !is_in_form && dom::query("dialog[open],.menu").is_none() {
             let _ = window().location().set_hash(&bench.url(DesignView::Scorecard));
         }
     });
@@ -70,9 +73,9 @@ fn Account(bench: Bench, playback: Playback, failure: usize, target: usize) -> i
     let measure = goal.measure;
     let session = bench.open.player.session();
     let result = Memo::new(move |_| {
-        if playback.is_finished.get() {
-            let score = session.with_sim_tracked(|sim| measure.final_score(sim));
-            return (score, measure.format_final(score));
+        let cell = bench.results.read().as_ref().map(|results| results.rows[failure].cells[target]);
+        if let Some(cell) = cell.filter(|_| playback.is_finished.get()) {
+            return (cell.score, cell.format(measure));
         }
         let score = session.with_sim_tracked(|sim| measure.score(sim));
         (score, measure.format_live(score))

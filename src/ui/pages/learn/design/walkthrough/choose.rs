@@ -1,6 +1,7 @@
 //! The first screen of a part: the question and its options.
 
 use super::walk::Walk;
+use crate::ui::pages::learn::double_click::is_second_click;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_learn::design::DesignOption;
 use leptos::prelude::*;
@@ -12,8 +13,7 @@ pub fn Choose(walk: Walk, index: usize) -> impl IntoView {
     let part = &design.parts[index];
     let button = |(option, DesignOption { label, .. }): (usize, &DesignOption)| {
         let on_click = move |event: MouseEvent| {
-            // The second click of a double click on the previous screen must not choose.
-            if event.detail() < 2 {
+            if !is_second_click(&event) {
                 walk.pick(index, option);
             }
         };

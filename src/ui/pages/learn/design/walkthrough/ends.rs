@@ -6,8 +6,11 @@ use super::walk::Walk;
 use crate::ui::pages::learn::design::page::Simplifications;
 use crate::ui::pages::learn::interview::plan_navigation::NextStepButton;
 use crate::ui::pages::learn::review::notice::ReviewNotice;
+use crate::ui::pages::learn::trainer::storage;
+use crate::ui::pages::learn::trainer::undo::UndoButton;
 use conclave_learn::design::Part;
-use conclave_learn::mock_attempt::MockAttempt;
+use conclave_learn::mock_attempt::MockPhase;
+use conclave_state::progress_store::Deletion;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -55,13 +58,20 @@ pub fn Summary(walk: Walk) -> impl IntoView {
 #[component]
 fn Exits(walk: Walk) -> impl IntoView {
     let open = walk.open;
-    let restart = move |_| open.save(&|attempt, _, _, _| *attempt = MockAttempt::default());
+    let deletion = Deletion::Design(open.design.read_value().id.clone());
+    let restart = move |_| {
+        let id = open.design.read_value().id.clone();
+        walk.show(MockPhase::Intro);
+        storage::delete(&Deletion::Design(id.clone()), |progress| progress.remove_mock_attempt(&id));
+    };
+    let on_undo = Callback::new(move |()| walk.show(open.attempt().phase(open.design.read_value().parts.len())));
     view! {
         <p class="go">
             <a href="#/learn/interview">{t!("learn-interview-prep")}</a>
             <button class="linkish" data-act="Begin" hidden=move || !open.attempt().has_begun() on:click=restart>
                 {t!("design-restart")}
             </button>
+            <UndoButton deletion on_undo/>
         </p>
     }
 }

@@ -2,8 +2,8 @@
 
 use super::checklist::Checklist;
 use super::walk::Walk;
+use crate::ui::browser::timers::now_s;
 use crate::ui::pages::learn::interview::countdown::Countdown;
-use crate::ui::pages::learn::trainer::storage;
 use crate::ui::widgets::linked_text::{render_linked, render_paragraphs};
 use conclave_learn::design::Part;
 use conclave_text::t;
@@ -13,8 +13,7 @@ use leptos::prelude::*;
 pub fn SayIt(walk: Walk, index: usize) -> impl IntoView {
     let design = walk.open.design;
     let attempt = untrack(|| walk.open.attempt());
-    let is_timed = attempt.is_timed && !untrack(|| walk.is_browsing());
-    walk.countdown.set(is_timed.then(|| attempt.seconds_left(&design.read_value().parts[index], storage::now_s())));
+    walk.countdown.set(attempt.seconds_left(&design.read_value(), index, now_s()));
     let body = move || {
         let part = &design.read_value().parts[index];
         let Some(seconds) = walk.countdown.get() else {

@@ -1,5 +1,6 @@
 //! The state of an open walkthrough, which keeps the stage in step with the screen and the option.
 
+use crate::ui::browser::history;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::pages::learn::design::page::OpenDesign;
 use crate::ui::pages::learn::design::playback::Playback;
@@ -21,8 +22,6 @@ pub struct Walk {
     pub countdown: RwSignal<Option<u64>>,
     /// Another option that the user has asked to watch. It doesn't change their pick.
     compared: RwSignal<Option<(MockPhase, usize)>>,
-    /// The screen that the URL names. Reading it leaves the saved place as it is.
-    linked: Memo<Option<MockPhase>>,
 }
 
 impl Walk {
@@ -30,10 +29,7 @@ impl Walk {
         let design = open.design;
         let part_count = design.read_value().parts.len();
         let attempt = Memo::new(move |_| open.attempt());
-        let linked = Memo::new(move |_| match *open.view.read() {
-            DesignView::Part(index, screen) if index < part_count => Some(MockPhase::Part(index, screen)),
-            _ => None,
-        });
+        let linked = Memo::new(move |_| MockPhase::from_view(&open.view.read(), part_count));
         let pick_in = move |index: usize| attempt.read().picked(&design.read_value().parts[index]);
         let phase = Memo::new(move |_| match linked.get().unwrap_or_else(|| attempt.read().phase(part_count)) {
             MockPhase::Part(index, Screen::Watch) if pick_in(index).is_none() => MockPhase::Part(index, Screen::Choose),
@@ -52,7 +48,8 @@ impl Walk {
             design.read_value().trial(part, option).ok()
         });
         let playback = Playback::new(open.player, trial, is_watching);
-        let walk = Walk { open, phase, picked, staged, playback, countdown: RwSignal::new(None), compared, linked };
+        let walk = Walk { open, phase, picked, staged, playback, countdown: RwSignal::new(None), compared };
+        Effect::new(move |_| open.last_screen.set_value(phase.get().view()));
         Effect::new(move |_| open.drawing.set_if_changed(walk.drawing(is_watching.get())));
         walk
     }
@@ -72,22 +69,30 @@ impl Walk {
         }
     }
 
-    /// Whether the user is reading a linked part instead of going through the parts in order.
-    pub fn is_browsing(self) -> bool {
-        self.linked.get().is_some()
+    /// Shows a screen, and saves it as the user's place if they haven't been further.
+    pub fn go_to(self, phase: MockPhase) {
+        self.show(phase);
+        self.open.save(&|attempt, design, progress, now| attempt.go_to(phase, design, progress, now));
     }
 
-    pub fn go_to(self, phase: MockPhase) {
+    /// Shows a screen in a history entry of its own.
+    pub fn show(self, phase: MockPhase) {
         self.compared.set(None);
-        if self.linked.get_untracked().is_none() {
-            return self.open.save(&|attempt, design, progress, now| attempt.go_to(phase, design, progress, now));
+        let current = self.phase.get_untracked();
+        if phase == current {
+            return;
         }
-        let view = match phase {
-            MockPhase::Intro => DesignView::Resume,
-            MockPhase::Part(index, screen) => DesignView::Part(index, screen),
-            MockPhase::Summary => DesignView::Scorecard,
-        };
-        let _ = window().location().set_hash(&self.open.url(view, Vec::new()));
+        // Back must return to the open screen, even if its URL only led to the saved place.
+        history::replace(&self.open.url(current.view(), Vec::new()));
+        history::push(&self.open.url(phase.view(), Vec::new()));
+        self.open.route.update(|route| route.design = route.design.leading_to(phase.view(), Vec::new()));
+    }
+
+    /// A link to free play with the system on the stage.
+    pub fn free_play_url(self) -> String {
+        let design = self.open.design.read_value();
+        let (part, option) = self.staged.get();
+        self.open.url(DesignView::FreePlay, design.scorecard.ids(&design.choices_in_option(part, option)))
     }
 
     pub fn advance(self) {
@@ -106,8 +111,8 @@ impl Walk {
     }
 
     pub fn pick(self, part: usize, option: usize) {
-        self.open.save(&|attempt, design, _, _| attempt.pick(&design.parts[part], option));
         self.go_to(MockPhase::Part(part, Screen::Watch));
+        self.open.save(&|attempt, design, _, now| attempt.pick(&design.parts[part], option, now));
     }
 
     pub fn compare(self, option: usize) {
