@@ -67,7 +67,7 @@ impl Source {
         match self {
             Source::Setup(setup) => setup.scenario.script.iter().any(|entry| entry.action.is_write()),
             Source::Link(link) => link.recordings()[0].has_writes(),
-            Source::File(recording, _) => recording.has_writes(),
+            Source::File(recording) => recording.has_writes(),
         }
     }
 
