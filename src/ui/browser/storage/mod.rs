@@ -1,18 +1,20 @@
 //! The only code that opens browser storage. Storage may be blocked or full, so reads and writes can fail.
 //!
-//! Preferences and the state of a tab use `Area` directly. Work that the user would miss goes through `saved_work`.
+//! Preferences and the state of a tab use `Area` directly. Work that the user would miss goes through `saved_work`, or
+//! through `tab_work` if it belongs to one tab. Every key starts with `conclave.`.
 //!
-//! Every key starts with `conclave.`.
+//! | Data | If another tab changes it |
+//! |---|---|
+//! | Preferences | The last change applies from the next load. |
+//! | Progress | The changes are merged. |
+//! | Code drafts | The editor shows the change, and keeps both versions after a conflict. |
+//! | Scenes | The scene editor shows the change. An unsaved copy gains the other tab's scenes. |
+//! | Answers and new exercises | Each tab keeps its own version, and the page lists the others. |
 //!
-//! | Data | If another tab changes it | If storage is full or blocked |
-//! |---|---|---|
-//! | Preferences | The last change applies from the next load. | Preferences last until a reload. |
-//! | Progress | The changes are merged. | The tab keeps an unsaved copy and warns. |
-//! | Code drafts | The editor shows the change, and keeps both versions after a conflict. | The tab keeps an unsaved copy, warns, and asks before closing, except in iOS Safari. |
-//! | Scenes | The scene editor shows the change. | The change isn't saved. |
+//! The open run with its file, logs, drafts of scenario text and form fields are in each tab's session storage.
 //!
-//! The open run, logs and unapplied scenario text are in each tab's session storage. Without that, a reload restores
-//! only the run, from the URL.
+//! If storage is full or blocked, the tab keeps rejected work in an unsaved copy, and `leave_guard` asks before it
+//! closes. Preferences then last until a reload.
 
 pub mod leave_guard;
 pub mod persistence;
