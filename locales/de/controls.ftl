@@ -144,6 +144,7 @@ faults-links = Verbindungen …
 faults-undo = Rückgängig: { $action }
 faults-undo-several = Rückgängig: die letzten { $count } Aktionen
 faults-undo-text-edit = Textänderung rückgängig machen
+gesture-no-effect = In diesem Lauf ändert das keine Verbindung.
 
 ## Import and export
 

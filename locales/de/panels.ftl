@@ -311,7 +311,6 @@ gesture-partition = Netzwerkpartition
 gesture-move-to-side = Auf die Seite von { $node }
 gesture-dropped = Verworfen: { $message }
 gesture-one-run = Das betrifft nur diesen Lauf.
-gesture-no-effect = In diesem Lauf ändert das keine Verbindung.
 
 ## Network links
 

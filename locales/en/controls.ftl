@@ -154,6 +154,7 @@ faults-links = Links…
 faults-undo = Undo: { $action }
 faults-undo-several = Undo: the last { $count } actions
 faults-undo-text-edit = Undo the text edit
+gesture-no-effect = That changes no link in this run.
 
 ## Import and export
 

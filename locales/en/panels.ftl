@@ -321,7 +321,6 @@ gesture-partition = Network partition
 gesture-move-to-side = Move to { $node }'s side
 gesture-dropped = Dropped: { $message }
 gesture-one-run = This affects only this run.
-gesture-no-effect = That changes no link in this run.
 
 ## Network links
 

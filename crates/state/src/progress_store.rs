@@ -7,7 +7,7 @@ use conclave_learn::TrainerProgress;
 use conclave_learn::course::GUIDE_KEY;
 
 const PROGRESS_KEY: &str = "trainer";
-const DELETED_PREFIX: &str = "trainer-deleted.";
+const DELETED_PREFIX: &str = "trainer.deleted.";
 /// The guide is a static page, which only sets this flag. It moves into the progress on the next save.
 const GUIDE_FLAG_KEY: &str = "guide-read";
 

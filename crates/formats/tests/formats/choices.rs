@@ -26,7 +26,7 @@ fn maps_are_merged_and_lists_are_replaced() {
     let same = parse(&format!("{{ {BASE}, figure: {{ show: [roles] }} }}"));
     let changed = parse(
         "{ algorithm: raft, nodes: 3, network: { latency: 30ms, loss: 5% }, script: [{ at: 2s, pause: 2 }], \
-         figure: { show: [roles] } }",
+         figure: { show: [roles] }, until: 9s }",
     );
     let expected = [("a".into(), same, Some(4 * SECOND)), ("2".into(), changed, Some(9 * SECOND))];
     assert_eq!(options(&RunSource::parse(&text).expect("valid")), expected);

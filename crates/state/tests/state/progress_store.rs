@@ -40,7 +40,8 @@ fn two_tabs_add_up_even_while_one_can_not_save() {
 fn every_deletion_can_be_undone_in_another_tab_and_keeps_later_work() {
     let index = parse_index(&repo::read("assets/interview/index.en.json")).unwrap();
     let plan = index.plan("60-minutes").unwrap();
-    let deletions: [(Deletion, &dyn Fn(&mut TrainerProgress) -> TrainerProgress); 4] = [
+    type Delete<'a> = &'a dyn Fn(&mut TrainerProgress) -> TrainerProgress;
+    let deletions: [(Deletion, Delete<'_>); 4] = [
         (Deletion::All, &take),
         (Deletion::PracticeScore, &TrainerProgress::reset_practice_score),
         (Deletion::Plan(plan.id.clone()), &|progress| plan.start_over(progress)),
@@ -83,7 +84,7 @@ fn a_permanent_deletion_leaves_nothing_behind() {
 
 #[test]
 fn no_change_overwrites_an_unreadable_value() {
-    for key in ["trainer", "trainer-deleted.all", "practice", "code-course", "draft.bug-2", "draft-versions.bug-2"] {
+    for key in ["trainer", "trainer.deleted.all", "practice", "code-course", "draft.bug-2", "draft-versions.bug-2"] {
         let tab = Tab::default();
         for (count, damaged) in [(1, "{\"text\":\"mine"), (2, "[\"again")] {
             tab.write(key, damaged);

@@ -89,15 +89,15 @@ fn import_bytes(importer: Importer, name: String, bytes: Vec<u8>) {
         }
         let outcome = match (&text, loaded) {
             (Ok(text), Ok(())) => autosave::with_history_entry(session, || import_text(importer, text)),
-            (Ok(_), Err(chunk_macro::ChunkLoadError)) => Err(vec![t!("notice-load-failed").into()]),
-            (Err(error), _) => Err(vec![error.to_string()]),
+            (Ok(_), Err(chunk_macro::ChunkLoadError)) => Err(ImportError::new([t!("notice-load-failed")])),
+            (Err(error), _) => Err(ImportError::new([error])),
         };
         let errors = match outcome {
             Ok(warnings) => {
                 error_list.set(Vec::new());
                 return report_success(importer, &name, warnings);
             }
-            Err(errors) => errors,
+            Err(ImportError(errors)) => errors,
         };
         error_list.set(errors.iter().map(|error| format!("{name}: {error}")).collect());
         // Offer an invalid scenario file in the editor, where errors appear next to their lines.
@@ -112,6 +112,21 @@ fn import_bytes(importer: Importer, name: String, bytes: Vec<u8>) {
             }
         }
     });
+}
+
+/// Why nothing was imported, with one message for each problem.
+struct ImportError(Vec<String>);
+
+impl ImportError {
+    fn new(problems: impl IntoIterator<Item = impl ToString>) -> ImportError {
+        ImportError(problems.into_iter().map(|problem| problem.to_string()).collect())
+    }
+}
+
+impl From<ScenarioError> for ImportError {
+    fn from(error: ScenarioError) -> ImportError {
+        ImportError::new([describe_scenario_error(&error)])
+    }
 }
 
 /// What is doubtful about a run that was imported.
@@ -150,15 +165,14 @@ pub fn pending_code(text: &str) -> Option<Algorithm> {
 }
 
 /// Replaces the current run with the scenario or link in `text`, or returns why it can't.
-fn import_text(importer: Importer, text: &str) -> Result<Warnings, Vec<String>> {
+fn import_text(importer: Importer, text: &str) -> Result<Warnings, ImportError> {
     let Importer { session, target, .. } = importer;
     if Url::looks_like_url(text) {
         let route = AppRoute::parse(text);
-        let errors: Vec<String> = route.errors.iter().map(ToString::to_string).collect();
         return match &route.page {
-            _ if !errors.is_empty() => Err(errors),
+            _ if !route.errors.is_empty() => Err(ImportError::new(&route.errors)),
             Page::Play(RunSpec::Shared(link)) if target == ImportTarget::CurrentRun => {
-                session.open_link(link, route.view.start).map(Warnings::Messages).map_err(describe_error)
+                Ok(Warnings::Messages(session.open_link(link, route.view.start)?))
             }
             _ => Ok(navigate(&route.to_string())),
         };
@@ -176,15 +190,15 @@ fn import_text(importer: Importer, text: &str) -> Result<Warnings, Vec<String>> 
     {
         return import_text(importer, &url);
     }
-    let (recording, warnings) = parsed.map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+    let (recording, warnings) = parsed.map_err(ImportError::new)?;
     let has_actions = !recording.actions.is_empty();
     let at = if has_actions { SeekTarget::End } else { SeekTarget::START };
     if target == ImportTarget::PlayPage {
         let mut run = OpenRun::new(Setup::from_scenario(recording.scenario.clone()), true);
-        run.open_file(recording, text, at).map_err(describe_error)?;
+        run.open_file(recording, text, at)?;
         return Ok(navigate(&last_run::hand_over(&run)));
     }
-    if !session.open_file(recording, text, at).map_err(describe_error)? {
+    if !session.open_file(recording, text, at)? {
         return Ok(Warnings::Messages(vec![t!("url-seek-too-far").into()]));
     }
     let is_question = session.setup().with_untracked(Setup::asks_who_can_win);
@@ -195,8 +209,4 @@ fn import_text(importer: Importer, text: &str) -> Result<Warnings, Vec<String>> 
 fn navigate(fragment: &str) -> Warnings {
     let _ = window().location().set_hash(fragment);
     Warnings::Messages(Vec::new())
-}
-
-fn describe_error(error: ScenarioError) -> Vec<String> {
-    vec![describe_scenario_error(&error)]
 }

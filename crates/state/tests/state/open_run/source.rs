@@ -4,11 +4,11 @@ use super::*;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::Figure;
 use conclave_engine::sim::Pcg;
-use conclave_formats::document::{format_scenario_json, is_json, parse_scenario, scenario_schema};
+use conclave_formats::document::{format_scenario_json, parse_scenario, scenario_schema};
 use conclave_formats::figure_draft::{actions_as_script, as_figure, code_block, figure_text};
 use conclave_formats::syntax::parser::{self, Json, Value};
 use conclave_formats::syntax::to_json_line;
-use conclave_test_support::repo::{entries, path};
+use conclave_test_support::repo::{entries, path, read};
 
 const STORY: &str = r#"# Who wins?
 algorithm: raft
@@ -147,9 +147,10 @@ fn every_field_survives_a_reload_an_action_and_a_figure() {
 
 #[test]
 fn every_bundled_file_keeps_its_lines() {
-    let files = entries(path("assets/figures")).chain(entries(path("docs/examples")));
-    let texts = files.filter_map(|file| std::fs::read_to_string(file.path()).ok());
-    let texts: Vec<String> = texts.filter(|text| parse_scenario(text).is_ok() && !is_json(text)).collect();
+    let names = |folder| entries(path(folder)).map(move |file| format!("{folder}/{}", file.file_name().display()));
+    let names = names("assets/figures").chain(names("docs/examples"));
+    let texts = names.filter(|name| name.ends_with(".yaml")).map(|name| read(&name));
+    let texts: Vec<String> = texts.filter(|text| parse_scenario(text).is_ok()).collect();
     assert!(texts.len() > 15);
     for text in texts {
         let mut run = opened(&text);
