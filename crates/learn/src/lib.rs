@@ -43,4 +43,6 @@ pub use facts::Claim;
 pub use figure::Figure;
 pub use incidents::{Incident, IncidentSource, Remedy, parse_incident_source, parse_incidents};
 pub use text_links::{link_citations, split_links};
-pub use trainer_progress::{CodeProgress, ItemProgress, RETIRED_QUESTIONS, ReadProgress, TrainerProgress};
+pub use trainer_progress::{
+    CodeProgress, ExerciseWork, ItemProgress, RETIRED_QUESTIONS, ReadProgress, TrainerProgress,
+};

@@ -2,6 +2,7 @@
 //!
 //! Every change starts from the stored progress, so tabs don't overwrite each other. `now_s` is the wall-clock time.
 
+use crate::unfinished::backup as exercises;
 use crate::work_storage::{Slot, Storage};
 use conclave_learn::TrainerProgress;
 use conclave_learn::course::GUIDE_KEY;
@@ -14,6 +15,7 @@ const GUIDE_FLAG_KEY: &str = "guide-read";
 /// A way to delete progress. Each has its own undo.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Deletion {
+    /// All progress, and the answers to exercises.
     All,
     PracticeScore,
     /// Starting the study plan with this ID over.
@@ -102,14 +104,20 @@ pub fn delete(
     if deleted != TrainerProgress::default() {
         deletion.slot().write(storage, &deleted.to_json());
     }
+    if *deletion == Deletion::All {
+        exercises::delete_answers(storage);
+    }
 }
 
 pub fn can_undo(storage: &impl Storage, deletion: &Deletion) -> bool {
-    !deletion.slot().copies(storage).is_empty()
+    !deletion.slot().copies(storage).is_empty() || *deletion == Deletion::All && exercises::has_deleted_answers(storage)
 }
 
 /// Merges the deleted progress with what the learner has earned since.
 pub fn undo(storage: &impl Storage, now_s: u64, deletion: &Deletion) {
+    if *deletion == Deletion::All {
+        exercises::restore_answers(storage);
+    }
     let deleted = read(storage, &deletion.slot());
     // Storage may have room for only one copy.
     deletion.slot().remove(storage);
@@ -121,4 +129,5 @@ pub fn undo(storage: &impl Storage, now_s: u64, deletion: &Deletion) {
 /// Makes every deletion permanent.
 pub fn forget_deleted(storage: &impl Storage) {
     deleted_slots(storage).iter().for_each(|slot| slot.remove(storage));
+    exercises::forget_deleted_answers(storage);
 }

@@ -29,13 +29,17 @@ pub fn Dialog(
     close_on_navigation(open);
     let dialog: NodeRef<html::Dialog> = NodeRef::new();
     let is_shown = RwSignal::new(false);
+    // A field commits its text when it loses the focus, which must happen while the contents still exist.
+    let commit_field = move || {
+        if let Some(field) = dialog.get_untracked().and_then(|dialog| dialog.query_selector("input:focus").ok()?) {
+            let _ = field.unchecked_into::<web_sys::HtmlElement>().blur();
+        }
+    };
+    add_window_listener("beforeunload", commit_field);
     render_effect(move || {
         let is_open = open.get();
         if !is_open && let Some(dialog) = dialog.get_untracked() {
-            // A field commits its text when it loses the focus, which must happen while the contents still exist.
-            if let Ok(Some(field)) = dialog.query_selector("input:focus") {
-                let _ = field.unchecked_into::<web_sys::HtmlElement>().blur();
-            }
+            commit_field();
             // Closing forces a layout. Any later, that would cancel the transitions of the dialog's command.
             dialog.close();
         }

@@ -255,3 +255,16 @@ fn wait_counts_from_the_caption_above_with_the_chosen_first_leader() {
         assert_eq!((cues[0].text.as_str(), cues[1].at - cues[0].at), (leader, 10 * MILLISECOND));
     }
 }
+
+#[test]
+fn a_wait_counts_from_the_entry_above_wherever_an_earlier_action_is_listed() {
+    let time_of_wait = |script: &str| {
+        let text = format!("{{ algorithm: raft, seed: 4, script: [{script}] }}");
+        let script = conclave_formats::document::parse_scenario(&text).expect("valid").scenario.script;
+        script.into_iter().find(|entry| format!("{:?}", entry.action).contains("Leader")).expect("a wait").trigger
+    };
+    let story = "{ when: elected, caption: won }, { wait: 700ms, crash: leader }";
+    let early = "{ at: 100ms, crash: 3 }";
+    assert_eq!(time_of_wait(&format!("{story}, {early}")), time_of_wait(&format!("{early}, {story}")));
+    assert_ne!(time_of_wait(&format!("{story}, {early}")), time_of_wait(story));
+}

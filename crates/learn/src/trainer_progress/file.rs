@@ -29,11 +29,15 @@ impl CodeProgress {
     }
 }
 
+/// The versions of each answer to an exercise and of each new exercise, by its name. They too are stored apart.
+pub type ExerciseWork = BTreeMap<String, Vec<String>>;
+
 /// What could be read of a progress file.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ReadProgress {
     pub progress: TrainerProgress,
     pub code: CodeProgress,
+    pub exercises: ExerciseWork,
     /// Whether nothing was left out.
     pub is_complete: bool,
 }
@@ -46,6 +50,8 @@ struct ProgressFile {
     mocks: BTreeMap<String, MockAttempt>,
     #[serde(default, skip_serializing_if = "CodeProgress::is_empty")]
     code: CodeProgress,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    exercises: ExerciseWork,
 }
 
 /// A `ProgressFile` whose parts have yet to be checked.
@@ -58,6 +64,8 @@ struct DamagedFile {
     mocks: Json,
     #[serde(default)]
     code: Json,
+    #[serde(default)]
+    exercises: Json,
 }
 
 impl DamagedFile {
@@ -67,6 +75,7 @@ impl DamagedFile {
             entries: readable_members(&self.entries),
             mocks: readable_members(&self.mocks),
             code: deserialize_content(&self.code).unwrap_or_default(),
+            exercises: readable_members(&self.exercises),
         }
     }
 }
@@ -78,13 +87,13 @@ fn readable_members<T: DeserializeOwned>(object: &Json) -> BTreeMap<String, T> {
 
 impl TrainerProgress {
     pub fn to_json(&self) -> String {
-        self.to_json_with_code(CodeProgress::default())
+        self.export(CodeProgress::default(), ExerciseWork::new())
     }
 
     /// The text of an exported progress file.
-    pub fn to_json_with_code(&self, code: CodeProgress) -> String {
+    pub fn export(&self, code: CodeProgress, exercises: ExerciseWork) -> String {
         let TrainerProgress { entries, mocks } = self.clone();
-        to_json_line(&ProgressFile { kind: FILE_KIND.into(), entries, mocks, code })
+        to_json_line(&ProgressFile { kind: FILE_KIND.into(), entries, mocks, code, exercises })
     }
 
     /// Reads a saved or exported progress file, without any damaged items.
@@ -94,11 +103,11 @@ impl TrainerProgress {
     pub fn read(text: &str) -> Result<ReadProgress, ContentError> {
         let whole = parse_content::<ProgressFile>(text);
         let is_complete = whole.is_ok();
-        let ProgressFile { kind, entries, mocks, code } =
+        let ProgressFile { kind, entries, mocks, code, exercises } =
             whole.or_else(|_| parse_content(text).map(DamagedFile::salvage))?;
         if kind != FILE_KIND {
             return Err(ContentError::WrongKind { expected: FILE_KIND });
         }
-        Ok(ReadProgress { progress: TrainerProgress { entries, mocks }, code, is_complete })
+        Ok(ReadProgress { progress: TrainerProgress { entries, mocks }, code, exercises, is_complete })
     }
 }

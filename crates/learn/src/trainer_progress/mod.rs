@@ -9,7 +9,7 @@ mod item;
 
 pub(crate) use attempt::Place;
 pub use attempt::{DesignVersion, MockAttempt, Screen};
-pub use file::{CodeProgress, ReadProgress};
+pub use file::{CodeProgress, ExerciseWork, ReadProgress};
 pub use item::ItemProgress;
 
 use std::collections::{BTreeMap, BTreeSet};

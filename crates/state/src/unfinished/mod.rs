@@ -4,6 +4,7 @@
 //! second tab nor starting over loses one.
 
 mod answer;
+pub mod backup;
 mod new_exercise;
 mod versions;
 

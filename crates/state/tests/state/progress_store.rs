@@ -128,3 +128,27 @@ fn the_storage_of_earlier_releases_is_readable() {
         assert_eq!(unreadable_work::texts(&tab), Vec::<String>::new(), "{release}");
     }
 }
+
+#[test]
+fn answers_and_new_exercises_move_with_the_progress_and_only_answers_are_deleted_with_it() {
+    use conclave_state::unfinished::backup::{export, import};
+    let ((first, _), (second, _)) = (Tab::pair(), Tab::pair());
+    first.write("exercise.answer.a", "1\n2");
+    first.write("exercise.new.b", "3");
+    second.write("exercise.answer.a", "2\n4");
+    let file = TrainerProgress::default().export(Default::default(), export(&first));
+    for _ in 0..2 {
+        import(&second, &TrainerProgress::read(&file).unwrap().exercises);
+    }
+    let merged = export(&second);
+    assert_eq!([&merged["answer.a"][..], &merged["new.b"]].concat(), ["1", "2", "4", "3"]);
+
+    delete(&second, 1, &Deletion::All, take);
+    assert_eq!(Vec::from_iter(export(&second).into_keys()), ["new.b"]);
+    assert!(can_undo(&second, &Deletion::All));
+    undo(&second, 2, &Deletion::All);
+    assert_eq!(export(&second), merged);
+    delete(&second, 3, &Deletion::All, take);
+    forget_deleted(&second);
+    assert_eq!(second.keys_after(""), ["exercise.new.b"]);
+}

@@ -42,7 +42,7 @@ pub fn BaseUrlField(base_url: BaseUrl) -> impl IntoView {
     view! {
         <div class="share-published">
             <label class="field">{t!("share-base-url")}
-                <input class="pick" data-act="Published" data-kept inputmode="url" spellcheck="false" autocapitalize="off" aria-invalid=move || base_url.is_invalid.get().to_string() prop:value=base_url.url on:change=move |event| base_url.set_from_input(&event_target_value(&event))/>
+                <input class="pick" data-act="Published" inputmode="url" spellcheck="false" autocapitalize="off" aria-invalid=move || base_url.is_invalid.get().to_string() prop:value=base_url.url on:change=move |event| base_url.set_from_input(&event_target_value(&event))/>
             </label>
             <p class="hint" role="status">{hint}</p>
         </div>

@@ -1,13 +1,10 @@
 //! Keeps what the user types and chooses in the Share dialog, across its tabs and across a reload.
 
-use crate::ui::browser::dom;
-use crate::ui::browser::listeners::add_window_listener;
 use crate::ui::browser::storage::{Area, storage_key};
 use crate::ui::session::Session;
 use conclave_state::share_choices::{Reach, ShareChoices};
 use leptos::prelude::*;
 use std::str::FromStr;
-use web_sys::Event;
 
 const STORAGE_KEY: &str = storage_key!("share");
 
@@ -21,7 +18,6 @@ impl Choices {
     pub fn provide(session: Session) {
         let stored = Area::Session.get(STORAGE_KEY).and_then(|text| ShareChoices::from_json(&text));
         provide_context(Choices { session, stored: StoredValue::new(stored.unwrap_or_default()) });
-        add_window_listener("pagehide", commit_focused_field);
     }
 
     pub fn from_context() -> Choices {
@@ -65,13 +61,6 @@ impl Choices {
 pub trait Choice: FromStr + ToString + Send + Sync + 'static {}
 
 impl<T: FromStr + ToString + Send + Sync + 'static> Choice for T {}
-
-/// A field applies its text when it loses the focus, which a reload doesn't cause.
-fn commit_focused_field() {
-    if let (Some(field), Ok(event)) = (dom::query("dialog.share input[data-kept]:focus"), Event::new("change")) {
-        let _ = field.dispatch_event(&event);
-    }
-}
 
 /// A labeled drop-down list. `options` holds the ID and the name of each option.
 #[component]

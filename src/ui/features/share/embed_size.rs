@@ -62,7 +62,6 @@ pub fn SizeFields(size: EmbedSize) -> impl IntoView {
                 class="pick seed-field"
                 inputmode="numeric"
                 data-act=test_id
-                data-kept
                 aria-label=name
                 prop:value=move || value.get().to_string()
                 on:change=scoped(on_change)

@@ -130,10 +130,10 @@ pub fn EmbedTab(session: Session, base_url: BaseUrl) -> impl IntoView {
                 <EventField start/>
             </div>
             <label class="field">{t!("share-stop-at")}
-                <input class="pick seed-field" data-act="Stop" data-kept aria-invalid=move || is_stop_invalid().to_string() prop:value=stop on:change=move |event| stop.set(event_target_value(&event))/>
+                <input class="pick seed-field" data-act="Stop" aria-invalid=move || is_stop_invalid().to_string() prop:value=stop on:change=move |event| stop.set(event_target_value(&event))/>
             </label>
             <label class="field">{t!("share-caption")}
-                <input class="pick" data-act="Caption" data-kept maxlength="120" prop:value=caption on:change=move |event| caption.set(event_target_value(&event))/>
+                <input class="pick" data-act="Caption" maxlength="120" prop:value=caption on:change=move |event| caption.set(event_target_value(&event))/>
             </label>
             <SizeFields size/>
             <Select label=t!("share-controls") test_id="Controls" options=control_options value=controls/>

@@ -190,7 +190,8 @@ fn SvgPanel(
     let sheets = RwSignal::new(None::<AppStyles>);
     spawn(async move { sheets.set(Some(AppStyles::load().await)) });
     let options = ImageOptions::new("image-theme", Theme::Auto);
-    let moment = Moment::new(session, &recording);
+    let is_diagram = Signal::derive(move || matches!(kind.get(), ImageKind::Sequence | ImageKind::SpaceTime));
+    let moment = Moment::new(session, &recording, is_diagram);
     let recording = StoredValue::new(recording);
     let is_still = Signal::derive(move || kind.get() == ImageKind::Still);
     let shows_steps = Signal::derive(move || !is_still.get() && has_steps(session));

@@ -19,27 +19,37 @@ const TYPED: &str = "typed";
 #[derive(Clone, Copy)]
 pub struct Moment {
     session: Session,
-    /// One of the constants, or the ID of an episode.
+    /// One of the constants, or the ID of an episode. It is empty until the user chooses.
     choice: RwSignal<String>,
+    default: Signal<&'static str>,
     /// Newest first.
     episodes: StoredValue<Vec<Episode>>,
     pub range: TypedRange,
 }
 
 impl Moment {
-    pub fn new(session: Session, recording: &Recording) -> Moment {
-        let default = if recording.scenario.is_narrated() { KEY } else { LATEST };
+    pub fn new(session: Session, recording: &Recording, is_diagram: Signal<bool>) -> Moment {
+        let episodes = listed_episodes(session);
+        let is_narrated = recording.scenario.is_narrated();
+        let has_episodes = !episodes.is_empty();
+        // A diagram of a whole story is too long to read.
+        let default = move || if !is_narrated || is_diagram.get() && has_episodes { LATEST } else { KEY };
         Moment {
             session,
-            choice: Choices::from_context().for_this_run("image-moment", default.to_owned()),
-            episodes: StoredValue::new(listed_episodes(session)),
+            choice: Choices::from_context().for_this_run("image-moment", String::new()),
+            default: Signal::derive(default),
+            episodes: StoredValue::new(episodes),
             range: TypedRange::new("image-range"),
         }
     }
 
+    fn chosen(self) -> String {
+        Some(self.choice.get()).filter(|choice| !choice.is_empty()).unwrap_or_else(|| self.default.get().into())
+    }
+
     /// Whether a still image shows the key moment instead of the current one.
     pub fn is_key(self) -> bool {
-        *self.choice.read() == KEY
+        self.chosen() == KEY
     }
 
     /// The time spans to export, best first.
@@ -50,7 +60,7 @@ impl Moment {
         if let Some(episode) = self.episode() {
             return episode.spans(kind);
         }
-        match self.choice.get().as_str() {
+        match self.chosen().as_str() {
             KEY => {
                 let story = |end| Story::plan(recording, None, Some(end)).map(|story| story.span());
                 let span = recording.story_end().map_or_else(|| key_span(recording), story);
@@ -90,7 +100,7 @@ pub fn MomentField(moment: Moment, is_still: Signal<bool>, hidden: Signal<bool>)
     // If no option matches, the browser selects the first, which is also what the image falls back to.
     let options = move || {
         let is_typed = !is_still.get() && moment.range.span().is_some();
-        let selected = if is_typed { TYPED.to_owned() } else { moment.choice.get() };
+        let selected = if is_typed { TYPED.to_owned() } else { moment.chosen() };
         let option = |(id, name): (String, String)| {
             let is_selected = id == selected;
             view! { <option value=id prop:selected=is_selected>{name}</option> }.into_any()

@@ -75,7 +75,7 @@ pub fn RangeFields(
             range.text.track();
             bounds_ms()[index].to_string()
         };
-        view! { <input class="pick seed-field" data-kept inputmode="numeric" aria-label=name prop:value=value on:change=scoped(on_change)/> }
+        view! { <input class="pick seed-field" inputmode="numeric" aria-label=name prop:value=value on:change=scoped(on_change)/> }
     };
     view! {
         <div class="field" class:gone=hidden role="group" aria-label=t!("share-range")>

@@ -78,7 +78,6 @@ pub fn EventField(start: StartPosition) -> impl IntoView {
             class:gone=move || *start.mode.read() != EVENT
             inputmode="numeric"
             data-act="Event"
-            data-kept
             aria-label=t!("share-event-number")
             prop:value=move || start.event.get().to_string()
             on:change=scoped(on_change)

@@ -63,14 +63,15 @@ fn TrialInputs(lab: LabState) -> impl IntoView {
     let first_seed = Memo::new(move |_| lab.form_plan().map(|plan| plan.first_seed));
     let enter_trials = Callback::new(move |trials| lab.enter_seeds(|plan| plan.trials = trials));
     let enter_seed = Callback::new(move |seed| lab.enter_seeds(|plan| plan.first_seed = seed));
+    let commit = Callback::new(move |_| lab.commit_seeds());
     let run_count = move || {
         let cases = lab.with_experiment(|experiment| experiment.cases.len() as u64)?;
         (lab.status() != Status::Rejected).then_some(lab_page::run_count_sum(cases, trials.get()?))
     };
     view! {
         <div class="lab-field-pair">
-            <CountField lab label=t!("lab-runs-per-case") act="Trials" min=1 max=MAX_WEB_TRIALS value=trials on_input=enter_trials/>
-            <CountField lab label=t!("lab-first-seed") act="FirstSeed" min=0 max=MAX_FIRST_SEED value=first_seed on_input=enter_seed/>
+            <CountField lab label=t!("lab-runs-per-case") act="Trials" min=1 max=MAX_WEB_TRIALS value=trials on_input=enter_trials on_commit=commit/>
+            <CountField lab label=t!("lab-first-seed") act="FirstSeed" min=0 max=MAX_FIRST_SEED value=first_seed on_input=enter_seed on_commit=commit/>
             <p class="lab-hint">{run_count}</p>
         </div>
     }
@@ -78,7 +79,7 @@ fn TrialInputs(lab: LabState) -> impl IntoView {
 
 #[component]
 fn RunButton(lab: LabState) -> impl IntoView {
-    // After the user enters other seeds, the button starts them without stopping the experiment first.
+    // While the user is typing other seeds, the button starts them without stopping the experiment first.
     let running = move || lab.progress().phase == Phase::Running && !lab.has_new_seeds();
     let start_label = move || {
         let cases = lab.with_experiment(|experiment| experiment.cases.len() as u64)?;

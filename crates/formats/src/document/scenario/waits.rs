@@ -5,7 +5,7 @@ use super::script::line_entries;
 use super::triggers::WAIT_FIELD;
 use crate::document::{ErrorList, Located};
 use conclave_engine::playback::{Recording, ScriptTrace, step_budget};
-use conclave_engine::scenarios::{ScriptLine, Trigger};
+use conclave_engine::scenarios::{Entry, ScriptLine, Trigger};
 use conclave_engine::sim::{END_OF_TIME, Micros};
 use conclave_text::{format_number, t};
 
@@ -46,12 +46,28 @@ impl Wait<'_> {
         let mut above = recording.clone();
         above.scenario.script.truncate(self.action);
         above.scenario.captions.truncate(self.line - self.action);
-        let trace = ScriptTrace::of_script(&above, step_budget(recording))?;
-        let from = trace.lines.iter().rev().find_map(|line| line.at).unwrap_or(0);
+        let below = &recording.scenario.script[self.action + 1..];
+        let (trace, from) = loop {
+            let mut trace = ScriptTrace::of_script(&above, step_budget(recording))?;
+            trace.lines.truncate(self.line);
+            let from = trace.lines.iter().rev().find_map(|line| line.at).unwrap_or(0);
+            // An action that is listed further down can still come first, and move the line above.
+            let earlier = actions_starting_before(below, from);
+            if self.action + earlier.len() <= above.scenario.script.len() {
+                break (trace, from);
+            }
+            above.scenario.script.splice(self.action.., earlier);
+        };
         let at = from.saturating_add(self.delay).min(END_OF_TIME);
         recording.scenario.script[self.action].trigger = Trigger::At(at, at);
         Some(trace)
     }
+}
+
+/// The entries with a fixed time before `time`, each with the entries that count from it.
+fn actions_starting_before(entries: &[Entry], time: Micros) -> Vec<Entry> {
+    let chains = entries.chunk_by(|_, next| !matches!(next.trigger, Trigger::At(..)));
+    chains.filter(|chain| matches!(chain[0].trigger, Trigger::At(_, at) if at < time)).flatten().cloned().collect()
 }
 
 /// Resolves the waits of a valid `recording`, which was parsed from `document` and has its final seed.

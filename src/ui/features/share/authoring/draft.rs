@@ -61,6 +61,11 @@ impl Draft {
         self.text
     }
 
+    /// The time at which the figure ends, if its file says so.
+    pub fn until(self) -> Option<Micros> {
+        self.with_scenario(|scenario| scenario.until)
+    }
+
     /// Whether the figure is a series of steps, which the time controls can't tell apart.
     pub fn ends_in_steps(self) -> bool {
         self.figure.with(|figure| figure.steps_end().is_some())

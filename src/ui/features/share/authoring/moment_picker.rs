@@ -23,7 +23,8 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
             Err(_) => last_action_time(figure) + SECOND,
         })
     });
-    let end_ms = move || story_end.get().max(session.latest_time().get()).div_ceil(MILLISECOND);
+    let open_end = move || story_end.get().max(session.latest_time().get());
+    let end_ms = move || draft.until().unwrap_or_else(open_end).div_ceil(MILLISECOND);
     let on_slide = move |event| {
         if let Ok(ms) = event_target_value(&event).parse::<f64>() {
             preview.go_to(ms.round() as Micros * MILLISECOND);

@@ -66,8 +66,9 @@ impl Preview {
         !app_base_url().starts_with("file:")
     }
 
-    /// Moves the session and the preview to this time.
+    /// Moves the session and the preview to this time, or to the figure's end if that is earlier.
     pub fn go_to(self, at: Micros) {
+        let at = untrack(|| self.draft.until()).map_or(at, |until| at.min(until));
         self.draft.session().seek_bounded(SeekTarget::At(at));
         self.show_moment();
     }
@@ -102,7 +103,7 @@ impl Preview {
         let moment = untrack(|| self.draft.moment());
         let has_steps = untrack(|| self.draft.ends_in_steps());
         let start = match state.run.0 == text {
-            _ if has_steps => None,
+            _ if has_steps || untrack(|| self.draft.until()).is_some_and(|until| moment >= until) => None,
             true if state.span.contains(&moment) && !state.should_play => state.run.1,
             // The author may look at a moment that the story leaves out.
             _ => Some(moment).filter(|_| !state.should_play && !self.span(None).contains(&moment)),
@@ -124,9 +125,7 @@ impl Preview {
     }
 
     fn span(self, start: Option<Micros>) -> Range<Micros> {
-        let story = self.draft.figure().with_untracked(|figure| {
-            Story::plan(figure, start, figure.scenario.until.filter(|&until| start.unwrap_or(0) < until))
-        });
+        let story = self.draft.figure().with_untracked(|figure| Story::plan(figure, start, figure.scenario.until));
         story.map_or(0..0, |story| story.span().from..story.span().to)
     }
 

@@ -91,6 +91,13 @@ impl LabState {
         self.update_url();
     }
 
+    /// Runs the seeds that the user has finished entering, like any other change of a setting.
+    pub fn commit_seeds(&self) {
+        if untrack(|| self.has_new_seeds()) {
+            self.change_settings(|_| {});
+        }
+    }
+
     /// Makes the route run all the seeds in the form.
     pub(super) fn apply_entered_plan(&self) {
         let entered = self.entered_plan.get_untracked();
@@ -126,7 +133,7 @@ impl LabState {
         history::replace_with_state(&self.fragment(route), &self.fragment(draft));
     }
 
-    /// Puts the draft's seeds back into the form, and applies its settings as if the user had left their field.
+    /// Applies the draft's seeds and settings as if the user had left their field.
     pub(super) fn restore_draft(&self) {
         let Some(Page::Lab(draft)) = history::history_state().map(|state| AppRoute::parse(&state).page) else { return };
         let route = self.route.get_untracked();
@@ -136,7 +143,7 @@ impl LabState {
         if draft.seeds != route.seeds {
             self.entered_plan.set(draft.seeds.map(RunPlan::of_seeds));
         }
-        if draft.overrides != route.overrides || draft.custom != route.custom {
+        if draft.seeds != route.seeds || draft.overrides != route.overrides || draft.custom != route.custom {
             self.route.set(LabRoute { overrides: draft.overrides, custom: draft.custom, ..route });
             self.apply_entered_plan();
             self.update_url();

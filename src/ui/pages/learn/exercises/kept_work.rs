@@ -26,6 +26,8 @@ impl<T> Copy for KeptWork<T> {}
 impl<T: Work + Send + Sync + 'static> KeptWork<T> {
     pub fn open(key: String) -> Self {
         let stored = Area::Session.get(&[TAB_KEY_PREFIX, &key].concat());
+        // Without a list, the work has been deleted.
+        let stored = stored.filter(|_| saved_work::read(&key).is_some());
         let tab = TabVersion::open(stored.as_deref(), &Versions::parse(saved_work::copies(&key)));
         KeptWork { key: StoredValue::new(key), tab: RwSignal::new(tab) }
     }

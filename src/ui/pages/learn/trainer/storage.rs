@@ -62,4 +62,5 @@ pub fn due_count(progress: &TrainerProgress) -> usize {
 /// Records that the user has the progress in a file, so that closing the tab can't lose it.
 pub fn mark_exported() {
     leave_guard::release(STORAGE_KEY);
+    leave_guard::release_all(storage_key!("exercise."));
 }
