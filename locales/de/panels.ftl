@@ -377,7 +377,7 @@ keys-help = Diese Liste anzeigen
 
 editor-hint = Deine Aktionen stehen unter "interventions", und "title" legt die Beschriftung fest. Änderungen werden beim Tippen geprüft. Beim Übernehmen bleibt der aktuelle Zeitpunkt erhalten.
 editor-current = Das ist die Datei des aktuellen Laufs.
-editor-draft = Entwurf: Diese Änderungen gelten erst, wenn du sie übernimmst.
+editor-draft = Entwurf: noch nicht übernommen
 editor-discard = Entwurf verwerfen
 editor-earlier-draft = Früheren Entwurf zurückholen
 editor-label = Szenariodatei dieses Laufs

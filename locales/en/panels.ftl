@@ -387,7 +387,7 @@ keys-help = Show this list
 
 editor-hint = Your actions are listed under "interventions", and "title" sets the caption. Edits are validated as you type. Applying your edits doesn't change the playback position.
 editor-current = This is the file for the current run.
-editor-draft = Draft: the run doesn't have these edits until you apply them.
+editor-draft = Draft: not applied yet
 editor-discard = Discard draft
 editor-earlier-draft = Restore earlier draft
 editor-label = Scenario file for this run

@@ -23,7 +23,7 @@ fn options(source: &RunSource) -> Vec<(String, Recording, Option<u64>)> {
 fn maps_are_merged_and_lists_are_replaced() {
     let text =
         with_options("{ label: a }, { label: 2, wires: { loss: 5% }, script: [{ at: 2s, pause: 2 }], until: 9s }");
-    let same = parse(&format!("{{ {BASE}, figure: {{ show: [roles] }} }}"));
+    let same = parse(&format!("{{ {BASE}, until: 4s, figure: {{ show: [roles] }} }}"));
     let changed = parse(
         "{ algorithm: raft, nodes: 3, network: { latency: 30ms, loss: 5% }, script: [{ at: 2s, pause: 2 }], \
          figure: { show: [roles] }, until: 9s }",

@@ -260,7 +260,7 @@ fn wait_counts_from_the_caption_above_with_the_chosen_first_leader() {
 fn a_wait_counts_from_the_entry_above_wherever_an_earlier_action_is_listed() {
     let time_of_wait = |script: &str| {
         let text = format!("{{ algorithm: raft, seed: 4, script: [{script}] }}");
-        let script = conclave_formats::document::parse_scenario(&text).expect("valid").scenario.script;
+        let script = parse_scenario(&text).expect("valid").scenario.script;
         script.into_iter().find(|entry| format!("{:?}", entry.action).contains("Leader")).expect("a wait").trigger
     };
     let story = "{ when: elected, caption: won }, { wait: 700ms, crash: leader }";

@@ -39,6 +39,7 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{MilestoneFilter, Recording, SeekTarget};
 use conclave_engine::scenarios::{Caption, Figure};
 use conclave_engine::sim::{Changes, EventId, Micros, ProcessId, Simulation};
+use conclave_formats::document::Source;
 use conclave_formats::{FIGURE_8_OUTCOMES, Setup};
 use conclave_render::story::{Hold, default_speed};
 use conclave_text::headline::{Describe, Headline, headline};
@@ -52,7 +53,7 @@ pub struct OpenRun {
     player: Player,
     setup: Setup,
     /// The scenario file that the run came from, as the user wrote it.
-    source: Option<Rc<str>>,
+    source: Option<Rc<Source>>,
     generation: u32,
     restart_count: u32,
     is_own_run: bool,

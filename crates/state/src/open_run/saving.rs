@@ -5,6 +5,7 @@ use super::undo_groups::UndoGroups;
 use conclave_engine::playback::{Branch, Recording};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::Changes;
+use conclave_formats::document::Source;
 use conclave_formats::link::{ShareLink, SharedRun};
 use std::rc::Rc;
 
@@ -33,7 +34,7 @@ pub(super) struct Snapshot {
     others: Vec<SavedBranch>,
     /// The redo stack, as the actions of a link.
     undone: Option<ShareLink>,
-    source: Option<Rc<str>>,
+    source: Option<Rc<Source>>,
 }
 
 impl Snapshot {
@@ -60,7 +61,7 @@ impl OpenRun {
         if let Some(groups) = self.undo_groups.serialize() {
             text += &format!("\n{GROUPS_PREFIX}{groups}");
         }
-        for line in self.source.iter().flat_map(|source| source.split('\n')) {
+        for line in self.source.iter().flat_map(|source| source.text().split('\n')) {
             text.extend(["\n", SOURCE_PREFIX, line]);
         }
         text
@@ -81,7 +82,7 @@ impl OpenRun {
         let Some(current) = branches.next() else { return false };
         // `lines` would drop the carriage returns of a file from Windows.
         let source: Vec<&str> = text.split('\n').filter_map(|line| line.strip_prefix(SOURCE_PREFIX)).collect();
-        let source = (!source.is_empty()).then(|| source.join("\n").into());
+        let source = (!source.is_empty()).then(|| Source::restore(source.join("\n")).into());
         if self.open_snapshot(Snapshot { current, others: branches.collect(), undone, source }).is_err() {
             return false;
         }

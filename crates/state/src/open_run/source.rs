@@ -3,7 +3,7 @@
 use super::OpenRun;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::{Scenario, ScenarioError};
-use conclave_formats::document::{format_scenario_json, format_scenario_yaml, scenario_text, source_text};
+use conclave_formats::document::{Source, format_scenario_json, format_scenario_yaml, scenario_text};
 use conclave_text::t;
 
 impl OpenRun {
@@ -12,8 +12,8 @@ impl OpenRun {
     /// # Errors
     /// Fails if the scenario is invalid, leaving the current run unchanged.
     pub fn open_file(&mut self, recording: Recording, text: &str, at: SeekTarget) -> Result<bool, ScenarioError> {
-        let has_arrived = self.open_recording(recording, at)?;
-        self.source = Some(source_text(text).into());
+        let has_arrived = self.open_recording(recording.clone(), at)?;
+        self.source = Some(Source::new(text, recording).into());
         Ok(has_arrived)
     }
 
@@ -30,7 +30,7 @@ impl OpenRun {
     }
 
     /// The file that the run came from, without the changes made since.
-    pub fn source(&self) -> Option<&str> {
+    pub fn source(&self) -> Option<&Source> {
         self.source.as_deref()
     }
 

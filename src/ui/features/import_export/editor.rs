@@ -7,7 +7,7 @@ use super::import::{ImportSource, import, pending_code};
 use super::importer::Importer;
 use crate::ui::browser::history;
 use crate::ui::browser::loading::protocols;
-use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::timers::{Timer, on_next_frame};
 use crate::ui::features::code_editor::{self, Arrival};
@@ -53,7 +53,7 @@ fn Editor(importer: Importer) -> impl IntoView {
         // A text area has no carriage returns.
         run_text.set(session.with_run(OpenRun::text).replace("\r\n", "\n"));
         let draft = untrack(|| drafts::with(|drafts| drafts.of(&session.recording()).map(String::from)));
-        text.set(draft.unwrap_or_else(|| run_text.get_untracked()));
+        text.set_if_changed(draft.unwrap_or_else(|| run_text.get_untracked()));
     };
     render_effect(move || {
         importer.imported.track();

@@ -13,9 +13,40 @@ use crate::syntax::parser::{self, Json, Member, Value, first_significant_char};
 use crate::syntax::{extract_fenced_block, json_pretty, to_json_line, to_yaml, unwrap_pasted_text, update_text};
 use conclave_engine::playback::{Recording, ScriptTrace, step_budget};
 use conclave_engine::scenarios::{ScriptLine, Trigger};
+use std::cell::OnceCell;
 
-/// The document in a text that was imported or applied. Only a Markdown fence or an email around it is removed.
-pub fn source_text(text: &str) -> String {
+/// A scenario file as its author wrote it.
+pub struct Source {
+    text: String,
+    /// The run that the text gives. Parsing can take long, because it simulates each `wait`.
+    original: OnceCell<Recording>,
+}
+
+impl Source {
+    /// The file in a text that was imported or applied, and parsed to `original`.
+    pub fn new(text: &str, original: Recording) -> Source {
+        Source { text: document_in(text), original: original.into() }
+    }
+
+    /// Takes back the result of `text`.
+    pub fn restore(text: String) -> Source {
+        Source { text, original: OnceCell::new() }
+    }
+
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    fn original(&self) -> Option<&Recording> {
+        if self.original.get().is_none() {
+            let _ = self.original.set(parse_scenario(&self.text).ok()?);
+        }
+        self.original.get()
+    }
+}
+
+/// Removes a Markdown fence or an email's quoting, and nothing else.
+fn document_in(text: &str) -> String {
     let unwrapped = unwrap_pasted_text(text);
     let is_map = parser::parse(text).is_ok_and(|json| matches!(json.value, Value::Map(_)));
     if !is_map && let Some(inside) = extract_fenced_block(&unwrapped) {
@@ -30,12 +61,14 @@ pub fn is_json(text: &str) -> bool {
 }
 
 /// The scenario file for `run`, which came from the file `source`. It is `source` itself if the run hasn't changed.
-pub fn scenario_text(run: &Recording, source: &str) -> String {
+pub fn scenario_text(run: &Recording, source: &Source) -> String {
+    let original = source.original();
+    let source = source.text();
     let format = |json: &Json| if is_json(source) { json_pretty::format_document(json) } else { to_yaml(json) };
-    let (Ok(original), Ok(written)) = (parse_scenario(source), parser::parse(source)) else {
+    let (Some(original), Ok(written)) = (original, parser::parse(source)) else {
         return format(&file_to_json(run));
     };
-    let (before, after) = (file_to_json(&original), file_to_json(run));
+    let (before, after) = (file_to_json(original), file_to_json(run));
     if before == after {
         return source.into();
     }
@@ -45,7 +78,7 @@ pub fn scenario_text(run: &Recording, source: &str) -> String {
     apply_changes(&mut changed, &before, &after);
     let with_script = |pins_waits| {
         let mut document = changed.clone();
-        script::update(&mut document, &written, &original, [&before, &after], pins_waits);
+        script::update(&mut document, &written, original, [&before, &after], pins_waits);
         document
     };
     // The user's actions can make another node win the first election, or move the moment that a `wait` counts from.

@@ -217,7 +217,7 @@ fn the_file_stays_with_its_run() {
     assert_eq!(run.text(), format!("{edited}nodes: 7\n"));
     run.change_setup(setup("raft"));
     assert_told(&mut run, "without your scenario file");
-    assert_eq!(run.source(), None);
+    assert!(run.source().is_none());
 }
 
 #[test]
