@@ -7,7 +7,17 @@ use crate::ui::browser::scope::scoped;
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
+use std::cell::Cell;
 use wasm_bindgen::JsCast;
+
+thread_local! {
+    static IS_UNLOADING: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Whether a field is committing its text because the page is about to unload, when the URL can no longer change.
+pub fn is_unloading() -> bool {
+    IS_UNLOADING.get()
+}
 
 /// Clears `open` whenever the user follows a link, edits the URL or goes back or forward. The app's own updates of the
 /// URL don't count.
@@ -35,7 +45,11 @@ pub fn Dialog(
             let _ = field.unchecked_into::<web_sys::HtmlElement>().blur();
         }
     };
-    add_window_listener("beforeunload", commit_field);
+    add_window_listener("beforeunload", move || {
+        IS_UNLOADING.set(true);
+        commit_field();
+        IS_UNLOADING.set(false);
+    });
     render_effect(move || {
         let is_open = open.get();
         if !is_open && let Some(dialog) = dialog.get_untracked() {

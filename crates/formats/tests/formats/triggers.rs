@@ -267,4 +267,7 @@ fn a_wait_counts_from_the_entry_above_wherever_an_earlier_action_is_listed() {
     let early = "{ at: 100ms, crash: 3 }";
     assert_eq!(time_of_wait(&format!("{story}, {early}")), time_of_wait(&format!("{early}, {story}")));
     assert_ne!(time_of_wait(&format!("{story}, {early}")), time_of_wait(story));
+    let calm = "{ at: 3s, caption: calm }";
+    let cause = "{ at: 3100ms, isolate: followed }";
+    assert_eq!(time_of_wait(&format!("{calm}, {story}, {cause}")), time_of_wait(&format!("{calm}, {cause}, {story}")));
 }

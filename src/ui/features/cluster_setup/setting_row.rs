@@ -3,6 +3,7 @@
 use super::setting_changes::{can_restart, restart_with_settings};
 use crate::ui::browser::scope::scoped;
 use crate::ui::session::Session;
+use crate::ui::widgets::dialog::is_unloading;
 use conclave_engine::protocols::upstream_name;
 use conclave_engine::sim::{Fault, Field, FieldKind, HOUR, MILLISECOND, Micros, SECOND, SettingScope, Value};
 use conclave_formats::parse_setting_input;
@@ -39,11 +40,12 @@ pub fn SettingRow(session: Session, setting: Setting, is_shown: Memo<bool>) -> i
     let value = Memo::new(move |_| session.with_sim_tracked(|sim| shown_value(sim, scope, field)));
     let is_changed = Memo::new(move |_| session.with_sim_tracked(|sim| sim.setting_in(scope, field.key) != default));
     let is_play = can_restart();
+    let is_untouched = move || session.now().get_untracked() == 0 && session.action_count() == 0;
     let apply = move |value: Value| match field.accepts_input(value) {
         true if RESTART_SETTINGS.contains(&field.id) => {
             restart_with_settings(session, vec![(SettingScope::Protocol, field.key, value)]);
         }
-        true if is_play && session.now().get_untracked() == 0 => {
+        true if is_play && is_untouched() && !is_unloading() => {
             restart_with_settings(session, vec![(scope, field.key, value)])
         }
         true => session.apply_action(Fault::ChangeSetting(scope, field.key, value)),

@@ -21,12 +21,16 @@ pub fn LabControls(lab: LabState) -> impl IntoView {
     let reset = move |_| lab.reset_settings();
     let experiment = Memo::new(move |_| lab.with_route(|route| route.experiment.clone()));
     let is_custom = Memo::new(move |_| lab.with_route(|route| route.experiment == CUSTOM_EXPERIMENT_ID));
+    // The field that an error names must be in view, and stay there while the user corrects it.
+    let was_rejected =
+        Memo::new(move |before: Option<&bool>| before == Some(&true) || lab.status() == Status::Rejected);
+    let is_open = Memo::new(move |_| is_custom.get() || was_rejected.get());
     // Each experiment gets new inputs, without any invalid text from the previous one.
     let trial_inputs = move || experiment.with(|_| view! { <TrialInputs lab/> });
     view! {
         <section class="lab-sidebar" aria-label=t!("lab-experiment")>
             <SettingFields lab is_main=true/>
-            <details class="lab-options" open=is_custom>
+            <details class="lab-options" open=is_open>
                 <summary>{t!("lab-settings")}</summary>
                 <div class="lab-options-form">
                     {move || is_custom.get().then(|| view! { <CustomExperimentForm lab/> })}

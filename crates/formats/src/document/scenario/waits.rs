@@ -51,8 +51,9 @@ impl Wait<'_> {
             let mut trace = ScriptTrace::of_script(&above, step_budget(recording))?;
             trace.lines.truncate(self.line);
             let from = trace.lines.iter().rev().find_map(|line| line.at).unwrap_or(0);
-            // An action that is listed further down can still come first, and move the line above.
-            let earlier = actions_starting_before(below, from);
+            // An action that is listed further down can still come first, and move or cause a line above.
+            let has_all_come = trace.lines.iter().all(|line| line.at.is_some());
+            let earlier = actions_starting_before(below, if has_all_come { from } else { END_OF_TIME });
             if self.action + earlier.len() <= above.scenario.script.len() {
                 break (trace, from);
             }

@@ -81,9 +81,11 @@ impl Draft {
         self.session.setup().with(|setup| read(&setup.scenario))
     }
 
-    /// The current moment, rounded up to a whole millisecond so that it includes the latest event.
+    /// The current moment, rounded up to a whole millisecond so that it includes the latest event. If the run has
+    /// played past the figure's end, it is that end.
     pub fn moment(self) -> Micros {
-        self.session.now().get().next_multiple_of(MILLISECOND)
+        let now = self.session.now().get().next_multiple_of(MILLISECOND);
+        self.until().map_or(now, |until| now.min(until))
     }
 
     /// Changes the captions or the figure. If the result is invalid, nothing changes and `error` says why. Returns

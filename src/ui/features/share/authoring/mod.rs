@@ -51,9 +51,6 @@ fn FigureTab(session: Session, base_url: BaseUrl, shows_answers: bool, typed: Rw
         overlays.editor.set(true);
     };
     let end = move || draft.until().map(format_time);
-    if let Some(until) = untrack(|| draft.until().filter(|&until| until < draft.moment())) {
-        Effect::new(move |_| untrack(|| preview.go_to(until)));
-    }
     // The fields keep what the author types, so they start afresh when a figure from the gallery replaces the run.
     let fields = move || {
         session.generation().track();

@@ -33,6 +33,12 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
     let step = move |is_forward: bool| {
         // Several changes can share a millisecond, which is as precise as a caption gets.
         let from = untrack(|| draft.moment());
+        if is_forward && untrack(|| draft.until()) == Some(from) {
+            return;
+        }
+        if session.now().get_untracked() > from {
+            preview.go_to(from);
+        }
         let (at, is_change) = loop {
             let before = session.moment();
             let is_change = story::step_now(&[session], is_forward);
@@ -49,6 +55,7 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
         };
         preview.go_to(nearest_app_change(&session.recording(), from, limit).unwrap_or(at));
     };
+    let is_in_figure = move || session.now().get() <= draft.moment();
     let has_steps = move || draft.ends_in_steps();
     view! {
         <div class="author-time" class:gone=has_steps>
@@ -79,7 +86,7 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
         </div>
         <p class="hint author-now" class:gone=has_steps>
             <b>{move || format_time(draft.moment())}</b> " "
-            {move || session.headline().with(|headline| headline.title.clone())}
+            {move || is_in_figure().then(|| session.headline().with(|headline| headline.title.clone()))}
         </p>
     }
 }
