@@ -39,7 +39,6 @@ bully-preset_title-standby = Primary und Standby
 bully-headline-before = Der Knoten, dessen Timeout zuerst abläuft, sendet Election an alle Knoten mit höherer ID.
 bully-case-introduction = Die als abgestürzt markierten Knoten fallen gleichzeitig aus. Die Knoten, die beginnen, bemerken das sofort und vor allen anderen. Jede Nachricht braucht gleich lang.
 bully-case-heading = Nachrichten einer Wahl zählen
-bully-case-heading-short = Kosten:
 bully-case-best = Bester Fall: Der Koordinator stürzt ab, und die zweithöchste ID bemerkt es
 bully-case-best-count = n − 1
 bully-case-worst = Schlechtester Fall: Der Koordinator stürzt ab, und die niedrigste ID bemerkt es

@@ -6,6 +6,7 @@ playback-step-by-step = Schritt für Schritt
 
 ## Common buttons
 
+controls-undo = Rückgängig
 controls-more = Mehr
 
 ## Suggestions for new users
@@ -135,7 +136,7 @@ notice-run-ends-early = Warnung: Der Lauf endet bei { $end }, das Skript enthäl
 ## Faults and actions
 
 faults-toolbar = Fehler und Aktionen
-faults-partition = Partitionieren
+faults-partition = Partition
 faults-split-vote = Stimmen teilen
 faults-no-candidates = Im Moment kann kein Knoten eine Wahl starten.
 faults-select-node-first = Wähle zuerst einen Knoten aus.

@@ -34,6 +34,7 @@ account-label-client = Was der Client erfuhr
 account-label-pending = Was noch offen ist
 account-rows = Die Aktion, Schritt für Schritt
 failover-rows = Der Failover, Schritt für Schritt
+failover-rewind = Hierher zurückspulen
 failover-show-all = Alle Schritte
 failover-show-less = Weniger
 failover-details = Details

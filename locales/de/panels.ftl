@@ -18,6 +18,7 @@ nav-incident-about = Abspielen, was ein echter Cluster aufgezeichnet hat
 menu-edit-as-text = Als Text bearbeiten
 menu-presentation-mode = Präsentationsmodus
 menu-leave-presentation-mode = Präsentationsmodus beenden
+menu-this-page = Diese Seite
 menu-run = Dieser Lauf
 menu-other-actions = Weitere Aktionen
 menu-recover = Neu starten oder fortsetzen
@@ -487,7 +488,6 @@ menu-event-log = Alle Ereignisse
 
 ## Common buttons
 
-controls-undo = Rückgängig
 controls-redo = Wiederholen
 
 ## Suggestions for new users

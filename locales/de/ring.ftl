@@ -32,7 +32,6 @@ ring-algorithm-assumes = Der Ringalgorithmus setzt voraus, dass Nachrichten nie 
 ring-headline-before = Der Knoten, dessen Timeout zuerst abläuft, schickt seine ID um den Ring.
 ring-case-introduction = Gib die IDs in der Reihenfolge des Rings ein. Die Knoten, die beginnen, senden ihre IDs im selben Augenblick. Jede Nachricht braucht gleich lang.
 ring-case-heading = Nachrichten bei einem Initiator zählen
-ring-case-heading-short = 1 Initiator:
 ring-case-best = Bester Fall: Die höchste ID beginnt
 ring-case-best-count = 2n
 ring-case-worst = Schlechtester Fall mit einem Initiator: Der Knoten nach der höchsten ID beginnt

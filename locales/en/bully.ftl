@@ -39,7 +39,6 @@ bully-preset_title-standby = Primary and standby
 bully-headline-before = The first node to time out sends an Election message to every node with a higher ID.
 bully-case-introduction = The nodes that you mark as crashed stop together. The ones that start notice at once, before any other node does. Every message takes the same time.
 bully-case-heading = Count an election's messages
-bully-case-heading-short = Messages:
 bully-case-best = Best case: the coordinator crashes, and the second-highest ID notices
 bully-case-best-count = n − 1
 bully-case-worst = Worst case: the coordinator crashes, and the lowest ID notices

@@ -6,6 +6,7 @@ playback-step-by-step = Step by step
 
 ## Common buttons
 
+controls-undo = Undo
 controls-more = More
 
 ## Suggestions for new users

@@ -34,6 +34,7 @@ account-label-client = What the client heard
 account-label-pending = What is still open
 account-rows = The action, step by step
 failover-rows = The failover, step by step
+failover-rewind = Rewind to here
 failover-show-all = All steps
 failover-show-less = Less
 failover-details = Details

@@ -20,6 +20,7 @@ nav-incident-about = Replay what a real cluster recorded
 menu-edit-as-text = Edit as text
 menu-presentation-mode = Presentation mode
 menu-leave-presentation-mode = Leave presentation mode
+menu-this-page = This page
 menu-run = This run
 menu-other-actions = Other actions
 menu-recover = Restart or resume
@@ -499,7 +500,6 @@ menu-event-log = All events
 
 ## Common buttons
 
-controls-undo = Undo
 controls-redo = Redo
 
 ## Suggestions for new users

@@ -32,7 +32,6 @@ ring-algorithm-assumes = The ring algorithm assumes that messages are never dela
 ring-headline-before = The first node to time out sends its ID around the ring.
 ring-case-introduction = Enter the IDs in the order of the ring. The nodes that start send their IDs at the same instant. Every message takes the same time.
 ring-case-heading = Count the messages with one starter
-ring-case-heading-short = One starter:
 ring-case-best = Best case: the highest ID starts
 ring-case-best-count = 2n
 ring-case-worst = Worst case for one starter: the node after the highest ID starts

@@ -42,19 +42,23 @@ export function header({ text, searchModule }, { root, isGuide, translations }) 
     ({ language, name, href }) =>
       markup`<a class="menu-item" href="${href}" lang="${language}" hreflang="${language}">${name}</a>`,
   );
+  const pages = (/** @type {string} */ className) =>
+    markup`<a class="${className}" href="${root}guide/"${isGuide && markup` aria-current="page"`}>${text("nav-guide")}</a>
+      <a class="${className}" href="${root}#/play/raft">${text("nav-play")}</a>
+      <a class="${className}" href="${root}#/learn">${text("nav-learn")}</a>`;
+  const phoneItems = markup`<div class="phone-only">${pages("menu-item")}
+    <a class="menu-item" href="${root}#/search">${text("nav-search")}</a>${tools}</div>`;
   return markup`<header class="site-header">
     <a class="skip-link" href="#content">${text("nav-skip")}</a>
     <p class="brand">${LOGO}<span>Conclave</span><small>${text("nav-tagline")}</small></p>
     <nav aria-label="${text("nav-pages")}">
-      <a class="header-item" href="${root}guide/"${isGuide && markup` aria-current="page"`}>${text("nav-guide")}</a>
-      <a class="header-item" href="${root}#/play/raft">${text("nav-play")}</a>
-      <a class="header-item" href="${root}#/learn">${text("nav-learn")}</a>
+      ${pages("header-item")}
       ${menu(text("nav-tools"), markup`${tools}`)}
     </nav>
     <form class="header-search needs-script" role="search" action="${root}#/search" data-module="${root}${searchModule}">${MAGNIFIER}
       <input type="search" placeholder="${text("nav-search")}" aria-label="${text("nav-search")}" aria-keyshortcuts="/"></form>
     <button class="header-item needs-script" data-copied="${text("url-page-copied")}" data-blocked="${text("url-copy-blocked")}">${text("nav-share")}</button>
-    ${menu(text("menu-title"), markup`<button class="menu-item needs-script"${themeLabels}></button>${languages}`)}
+    ${menu(text("menu-title"), markup`${phoneItems}<button class="menu-item needs-script"${themeLabels}></button>${languages}`)}
     <div class="held" aria-live="polite"></div>
   </header>`;
 }

@@ -5,6 +5,7 @@ pub mod code_drafts;
 pub mod election_plan;
 pub mod exam_question;
 pub mod figure_playback;
+pub mod first_marks;
 mod gesture_plan;
 pub mod grading;
 pub mod job_queue;

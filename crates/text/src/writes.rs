@@ -9,20 +9,36 @@ use conclave_engine::sim::{CommitRule, Simulation};
 /// the nodes replicate writes.
 pub fn describe_writability(sim: &dyn Simulation) -> Option<String> {
     let now = sim.facts().writability()?;
-    let is_cut_off = |leader| sim.facts().app().is_some_and(|app| !app.reaches(leader));
-    let slow = sim.facts().slow_acknowledgers(now);
+    Some(describe_caveat(sim, now).unwrap_or_else(|| describe_status(sim, now)))
+}
+
+/// Like `describe_writability`, but `None` unless writes are impaired, have just resumed or would stop after one more failure.
+pub(crate) fn describe_write_news(sim: &dyn Simulation) -> Option<String> {
+    let now = sim.facts().writability()?;
+    let is_news = !now.can_commit() || now.has_no_margin() || sim.facts().have_writes_just_resumed();
+    describe_caveat(sim, now).or_else(|| is_news.then(|| describe_status(sim, now)))
+}
+
+fn describe_status(sim: &dyn Simulation, now: Writability) -> String {
+    t!("writes-status", can_commit = now.can_commit(), margin = describe_margin(sim, now, false))
+}
+
+/// What is wrong with writes, although they can commit.
+fn describe_caveat(sim: &dyn Simulation, now: Writability) -> Option<String> {
     let leaders = sim.facts().confirming_leaders();
-    Some(match now.leader.filter(|&leader| now.can_commit() && is_cut_off(leader)) {
-        _ if now.can_commit() && leaders.len() > 1 => t!("writes-status-rivals", nodes = format_node_set(leaders)),
-        Some(leader) => t!("writes-status-unreachable", leader),
-        None if !slow.is_empty() => t!("writes-status-slow", nodes = format_node_set(slow)),
-        None if let Some(leader) =
-            now.leader.filter(|_| now.can_commit() && sim.facts().running_leaders().len() > 1) =>
-        {
-            t!("writes-status-one-side", leader, margin = describe_margin(sim, now, false))
-        }
-        None => t!("writes-status", can_commit = now.can_commit(), margin = describe_margin(sim, now, false)),
-    })
+    if now.can_commit() && leaders.len() > 1 {
+        return Some(t!("writes-status-rivals", nodes = format_node_set(leaders)));
+    }
+    let leader = now.leader.filter(|_| now.can_commit());
+    if let Some(leader) = leader.filter(|&leader| sim.facts().app().is_some_and(|app| !app.reaches(leader))) {
+        return Some(t!("writes-status-unreachable", leader));
+    }
+    let slow = sim.facts().slow_acknowledgers(now);
+    if !slow.is_empty() {
+        return Some(t!("writes-status-slow", nodes = format_node_set(slow)));
+    }
+    let leader = leader.filter(|_| sim.facts().running_leaders().len() > 1)?;
+    Some(t!("writes-status-one-side", leader, margin = describe_margin(sim, now, false)))
 }
 
 /// A clause about what a commit needs, and how much of that is there.

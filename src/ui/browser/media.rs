@@ -1,6 +1,13 @@
 //! Media queries and the root font size.
 
-use leptos::prelude::{document, window};
+use super::history;
+use super::listeners::add_listener;
+use conclave_formats::url::PageKind;
+use leptos::prelude::*;
+use web_sys::Event;
+
+/// The windows that get the phone layout. `style/phone.css` and `style/header.css` have the same query.
+const PHONE_LAYOUT: &str = "(max-width: 47.9em), (max-height: 30em)";
 
 /// The size of one rem in CSS pixels.
 pub fn root_font_size() -> f64 {
@@ -19,6 +26,23 @@ pub fn has_touch_screen() -> bool {
 
 pub fn is_phone_width() -> bool {
     matches_media("(max-width: 47.9em)")
+}
+
+/// An embed keeps its own layout at every size.
+pub fn has_phone_layout() -> bool {
+    history::current_page() != PageKind::Embed && matches_media(PHONE_LAYOUT)
+}
+
+/// Follows `has_phone_layout` as the window changes.
+pub fn watch_phone_layout() -> Memo<bool> {
+    let changed = Trigger::new();
+    if let Ok(Some(query)) = window().match_media(PHONE_LAYOUT) {
+        add_listener(&query, "change", move |_: Event| changed.notify());
+    }
+    Memo::new(move |_| {
+        changed.track();
+        has_phone_layout()
+    })
 }
 
 pub fn prefers_dark() -> bool {

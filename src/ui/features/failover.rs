@@ -1,5 +1,7 @@
 //! The rows that tell the current account, and the bar that shows where the time of a failover went.
 
+use crate::ui::browser::dom;
+use crate::ui::browser::timers::on_next_frame;
 use crate::ui::session::Session;
 use conclave_engine::sim::journal::Mark;
 use conclave_render::model::escape_xml;
@@ -20,7 +22,15 @@ struct Visit {
 
 /// A narrow story shows only the current row, until the user asks for all of them.
 #[component]
-pub fn FailoverRows(session: Session) -> impl IntoView {
+pub fn FailoverRows(
+    session: Session,
+    /// Whether every row shows its title, and a tap opens its sentence instead of rewinding to it.
+    #[prop(optional, into)]
+    is_folded: Signal<bool>,
+    /// Names the marks of the picture, after the current row's sentence.
+    #[prop(optional, into)]
+    marks: ViewFn,
+) -> impl IntoView {
     let visit = RwSignal::new(None::<Visit>);
     let is_expanded = RwSignal::new(false);
     Effect::new(move |_| {
@@ -34,13 +44,24 @@ pub fn FailoverRows(session: Session) -> impl IntoView {
     let rows = Memo::new(move |_| visit.get().map(|visit| visit.rows).or_else(told).unwrap_or_default());
     let visited = Memo::new(move |_| visit.with(|visit| Some(visit.as_ref()?.index)));
     let latest = move || rows.with(|rows| rows.iter().rposition(|row| !row.is_routine));
-    let current = Memo::new(move |_| visited.get().or_else(latest).unwrap_or(0));
+    let opened = RwSignal::new(None::<usize>);
+    let account = Memo::new(move |_| (session.generation().get(), rows.with(|rows| rows.first().map(|row| row.mark))));
+    Effect::new(move |_| account.with(|_| opened.set(None)));
+    let current = Memo::new(move |_| opened.get().or(visited.get()).or_else(latest).unwrap_or(0));
+    Effect::new(move |_| {
+        rows.track();
+        current.track();
+        if is_folded.get() {
+            on_next_frame(scroll_to_current_row);
+        }
+    });
     let on_seek = Callback::new(move |(index, mark): (usize, Mark)| {
         let rows = rows.get_untracked();
         session.change(|run| run.go_to_event(mark.event));
         visit.set(Some(Visit { rows, index, event_count: session.with_sim(|sim| sim.event_count()) }));
     });
-    let row = move |index| view! { <FailoverRow rows index current on_seek/> };
+    let marks = StoredValue::new(marks);
+    let row = move |index| view! { <FailoverRow rows index current opened is_folded on_seek marks=marks.get_value()/> };
     let has_row = move |kind| rows.with(|rows| rows.iter().any(|row| row.kind == kind));
     let list_label = move || {
         if has_row(RowKind::Action) {
@@ -69,12 +90,25 @@ pub fn FailoverRows(session: Session) -> impl IntoView {
     }
 }
 
+/// Scrolls no further than the current row needs, so that the first rows stay in view if they can.
+fn scroll_to_current_row() {
+    let (Some(list), Some(row)) = (dom::query(".headline-body"), dom::query(".failover [aria-current]")) else {
+        return;
+    };
+    let overhang = row.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();
+    list.set_scroll_top(list.scroll_top() + overhang.ceil() as i32);
+}
+
 #[component]
 fn FailoverRow(
     rows: Memo<Vec<Row>>,
     index: usize,
     current: Memo<usize>,
+    /// The folded row that the user has opened.
+    opened: RwSignal<Option<usize>>,
+    is_folded: Signal<bool>,
     on_seek: Callback<(usize, Mark)>,
+    marks: ViewFn,
 ) -> impl IntoView {
     let row = Memo::new(move |_| rows.with(|rows| rows.get(index).cloned()));
     move || {
@@ -86,13 +120,27 @@ fn FailoverRow(
             _ if mark.is_none() => ("unnumbered", "…".into()),
             _ => ("", (index + 1).to_string()),
         };
+        let is_current = move || current.get() == index;
+        let seek = move || mark.iter().for_each(|&mark| on_seek.run((index, mark)));
+        let on_click = move |_| if is_folded.get_untracked() { opened.set(Some(index)) } else { seek() };
+        let offers_rewind = move || is_folded.get() && mark.is_some() && opened.get() == Some(index);
+        let marks = marks.clone();
         Some(view! {
-            <li class=class aria-current=move || (current.get() == index).then_some("step")>
+            <li class=class aria-current=move || is_current().then_some("step")>
                 <span class="failover-number" aria-hidden="true">{symbol}</span>
-                <button title=kind.label() disabled=mark.is_none() on:click=move |_| mark.iter().for_each(|&mark| on_seek.run((index, mark)))>
+                <button
+                    title=kind.label()
+                    disabled=move || mark.is_none() && !is_folded.get()
+                    aria-expanded=move || is_folded.get().then(|| is_current().to_string())
+                    on:click=on_click
+                >
                     {title}
                 </button>
                 <p data-words="1" inner_html=escape_xml(&text)></p>
+                {move || is_current().then(|| marks.run())}
+                <Show when=offers_rewind>
+                    <div><button class="btn" on:click=move |_| seek()>{t!("failover-rewind")}</button></div>
+                </Show>
             </li>
         })
     }

@@ -18,6 +18,9 @@ pub fn HeadlineView(
     why_button: AnyView,
     /// Whether the glossary terms in the text offer their definitions.
     defines_terms: impl Fn() -> bool + Copy + Send + 'static,
+    /// Names the marks of the picture, after the explanation.
+    #[prop(optional, into)]
+    marks: Option<ViewFn>,
     /// The rows of a failover, which hide the explanation while they are shown.
     #[prop(optional)]
     children: Option<Children>,
@@ -37,18 +40,21 @@ pub fn HeadlineView(
                 <span>{badge}</span>
             </p>
             <h1 class="headline-title" data-words=max_terms("1") inner_html=move || headline.with(|headline| escape_xml(headline.story_title()))></h1>
-            <WritesLine headline/>
-            {children.map(|children| children())}
-            <p class="headline-why">
-                <span data-words=max_terms("2") inner_html=move || headline.with(|headline| escape_xml(&headline.details))></span>
-                " "
-                {why_button}
-            </p>
+            <div class="headline-body">
+                <WritesLine headline/>
+                {children.map(|children| children())}
+                <p class="headline-why">
+                    <span data-words=max_terms("2") inner_html=move || headline.with(|headline| escape_xml(&headline.details))></span>
+                    " "
+                    {marks.map(|marks| marks.run())}
+                    {why_button}
+                </p>
+            </div>
         </div>
     }
 }
 
-/// Whether a write could commit now, and by what margin.
+/// Whether a write could commit now, and by what margin, while that is news.
 #[component]
 pub fn WritesLine(headline: ReadSignal<Headline>) -> impl IntoView {
     let writes = Memo::new(move |_| headline.with(|headline| headline.writes.clone()));

@@ -125,7 +125,7 @@ pub fn LazyDialogs(
 ) -> impl IntoView {
     let overlays = Overlays::from_context();
     let has_menu = Signal::derive(move || {
-        matches!(overlays.menu.get(), Some(Menu::Algorithm | Menu::Cluster | Menu::Timeout | Menu::More))
+        matches!(overlays.menu.get(), Some(Menu::Algorithm | Menu::Cluster | Menu::Timeout | Menu::More | Menu::Legend))
     });
     view! {
         <div class="held">

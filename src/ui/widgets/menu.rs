@@ -6,9 +6,11 @@ use super::menu_button::{Menu, open_menu};
 use super::roving_focus::move_roving_focus;
 use crate::ui::browser::dom::{self, focus};
 use crate::ui::browser::listeners::add_window_listener;
+use crate::ui::browser::media::watch_phone_layout;
 use crate::ui::browser::scope::scoped;
 use crate::ui::browser::timers::on_next_frame;
 use conclave_render::model::Rect;
+use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
@@ -28,6 +30,8 @@ pub enum Anchor {
         area: Rect,
         prefers_left: bool,
     },
+    /// A sheet at the edge of a phone's screen, which `style/sheets.css` places.
+    Sheet,
 }
 
 /// A menu that closes on a click outside, Escape, Tab or navigation, and after a click on a `.menu-item`.
@@ -99,11 +103,23 @@ pub fn Popup(
             on_close.run(());
         }
     };
+    let is_sheet = matches!(anchor, Anchor::Sheet);
+    let content = if is_sheet {
+        let sheet = view! {
+            <p class="sheet-title" aria-hidden="true">{label.clone()}</p>
+            <div class="sheet-body scrolls">{children()}</div>
+            <button class="menu-item sheet-close">{t!("stage-close")}</button>
+        };
+        sheet.into_any()
+    } else {
+        children()
+    };
     view! {
         {has_backdrop.then(|| view! { <div class="menu-backdrop" on:click=move |_| close() on:contextmenu=move |_| close()></div> })}
         <div
             node_ref=menu
             class=format!("menu {class}")
+            class:sheet=is_sheet
             role="group"
             aria-label=label
             tabindex="-1"
@@ -111,7 +127,7 @@ pub fn Popup(
             on:click=scoped(on_click)
             on:focusout=scoped(on_focus_out)
         >
-            {children()}
+            {content}
         </div>
     }
     .into_any()
@@ -127,14 +143,16 @@ pub fn ButtonMenu(
 ) -> impl IntoView {
     let open = open_menu();
     let is_open = Memo::new(move |_| open.get() == Some(menu));
-    let on_close = Callback::new(move |()| open.set(None));
+    // An item may have opened another menu.
+    let on_close = Callback::new(move |()| open.set(open.get_untracked().filter(|&other| other != menu)));
+    let is_phone = watch_phone_layout();
     move || {
-        let button = is_open.get().then(|| dom::query(&format!("[data-menu={}]", menu.id())))??;
-        // The sliders open above the story, which makes room for them.
-        let row = button.parent_element().filter(|_| menu == Menu::Timeout);
-        let bounds = row.as_ref().unwrap_or(&button).get_bounding_client_rect();
-        let area = Rect::new(bounds.left(), bounds.top(), bounds.width(), bounds.height());
-        let anchor = Anchor::Below(area);
+        if !is_open.get() {
+            return None;
+        }
+        // On a phone, some menus have no button of their own, and open from More.
+        let button = menu.button().or_else(|| Menu::More.button())?;
+        let anchor = if is_phone.get() { Anchor::Sheet } else { Anchor::Below(opener_area(menu, &button)) };
         let children = children.clone();
         Some(untrack(
             || view! { <Popup anchor opener=Some(button) label=label.into() class on_close>{children()}</Popup> },
@@ -142,16 +160,23 @@ pub fn ButtonMenu(
     }
 }
 
+fn opener_area(menu: Menu, button: &Element) -> Rect {
+    // The sliders open above the story, which makes room for them.
+    let row = button.parent_element().filter(|_| menu == Menu::Timeout);
+    let bounds = row.as_ref().unwrap_or(button).get_bounding_client_rect();
+    Rect::new(bounds.left(), bounds.top(), bounds.width(), bounds.height())
+}
+
 /// Puts the menu in the first place around its anchor that has room, and keeps it inside the window.
 fn place(menu: &HtmlElement, anchor: Anchor) {
+    let (Anchor::Below(area) | Anchor::Beside { area, .. }) = anchor else { return };
     let bounds = menu.get_bounding_client_rect();
     let size = |length: Result<JsValue, _>| length.ok().and_then(|length| length.as_f64()).unwrap_or_default();
     let max_left = size(window().inner_width()) - bounds.width() - GAP_PX;
     let max_top = size(window().inner_height()) - bounds.height() - GAP_PX;
-    let (Anchor::Below(area) | Anchor::Beside { area, .. }) = anchor;
     let (below, above) = (area.bottom() + GAP_PX, area.y - GAP_PX - bounds.height());
     let places = match anchor {
-        Anchor::Below(_) => vec![(area.x, below), (area.x, above)],
+        Anchor::Below(_) | Anchor::Sheet => vec![(area.x, below), (area.x, above)],
         Anchor::Beside { prefers_left, .. } => {
             let (right, left) = (area.right() + GAP_PX, area.x - GAP_PX - bounds.width());
             let (x, y) = (area.x + (area.w - bounds.width()) / 2.0, area.y + (area.h - bounds.height()) / 2.0);

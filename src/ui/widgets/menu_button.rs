@@ -1,8 +1,10 @@
 //! The button that opens a menu.
 
 use super::icon::{Glyph, Icon};
+use crate::ui::browser::dom;
 use conclave_text::t;
 use leptos::prelude::*;
+use web_sys::Element;
 
 #[component]
 pub fn MenuButton(menu: Menu, #[prop(into)] label: Signal<String>, class: &'static str) -> impl IntoView {
@@ -33,12 +35,18 @@ pub enum Menu {
     Cluster,
     Timeout,
     More,
+    Legend,
 }
 
 impl Menu {
     /// The `data-menu` attribute of the menu's button.
     pub fn id(self) -> &'static str {
-        ["tools", "main", "algorithm", "cluster", "timeout", "more"][self as usize]
+        ["tools", "main", "algorithm", "cluster", "timeout", "more", "legend"][self as usize]
+    }
+
+    /// The menu's button, if the page has one.
+    pub fn button(self) -> Option<Element> {
+        dom::query(&format!("[data-menu={}]", self.id()))
     }
 }
 

@@ -28,6 +28,18 @@ pub struct LegendEntry {
     is_secondary: bool,
     /// Whether the entry comes and goes during a run. Such entries are first in the list.
     pub is_temporary: bool,
+    /// When a reader needs the entry to follow the picture.
+    phase: Phase,
+}
+
+/// A part of an election's cycle.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Phase {
+    /// No node leads or is a candidate.
+    Waiting,
+    Electing,
+    Leading,
+    Always,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -69,7 +81,12 @@ impl Picture {
                     | LegendSymbol::Answer
                     | LegendSymbol::Minor
             );
-            Some(LegendEntry { name: stage_label("legend", label_id), icon, is_secondary, is_temporary: false })
+            let phase = match symbol {
+                LegendSymbol::Timer => Phase::Waiting,
+                LegendSymbol::Message(Shape::Heartbeat) => Phase::Leading,
+                _ => Phase::Electing,
+            };
+            Some(LegendEntry { name: stage_label("legend", label_id), icon, is_secondary, is_temporary: false, phase })
         };
         let has_writes = self.layout.store.is_some() && state.store.is_some() && has_messages(StageLayer::Store);
         let write = has_writes.then(|| LegendEntry {
@@ -77,6 +94,7 @@ impl Picture {
             icon: colored(Glyph::StoreWrite),
             is_secondary: false,
             is_temporary: false,
+            phase: Phase::Leading,
         });
         let is_database = state.facts.iter().any(|facts| facts.database.is_some());
         let replication = (is_database && !self.layout.is_fixed()).then(|| LegendEntry {
@@ -84,12 +102,25 @@ impl Picture {
             icon: vec![flow_arrow(Route::straight(Point::new(-12.0, 0.0), Point::new(13.0, 0.0)), color)],
             is_secondary: false,
             is_temporary: false,
+            phase: Phase::Leading,
         });
         let leading = [self.dashed_line_entry(), options.boxes.value_legend_entry(self, color), replication];
         let mut entries: Vec<LegendEntry> = leading.into_iter().flatten().collect();
         entries.extend(state.legend.iter().copied().filter_map(entry));
         entries.extend(write);
         Legend { entries }
+    }
+
+    /// The entries of the legend that a reader needs to follow what is happening now.
+    pub fn current_marks(&self) -> Vec<LegendEntry> {
+        let has = |role| self.state.with_role(role).next().is_some();
+        let phase = match (has(Role::Candidate), has(Role::Leader)) {
+            (true, _) => Phase::Electing,
+            (false, true) => Phase::Leading,
+            (false, false) => Phase::Waiting,
+        };
+        let matters = |entry: &LegendEntry| !entry.is_secondary && [phase, Phase::Always].contains(&entry.phase);
+        self.legend().entries.into_iter().filter(matters).collect()
     }
 
     /// Explains a cut link, or else the line between the sides of a partition.
@@ -117,7 +148,7 @@ pub(super) fn timer_icon() -> Vec<Mark> {
 
 impl LegendEntry {
     pub(super) fn temporary(name: &str, icon: Vec<Mark>) -> LegendEntry {
-        LegendEntry { name: name.to_owned(), icon, is_secondary: false, is_temporary: true }
+        LegendEntry { name: name.to_owned(), icon, is_secondary: false, is_temporary: true, phase: Phase::Always }
     }
 
     fn icon_width(&self) -> f64 {

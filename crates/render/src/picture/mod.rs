@@ -241,6 +241,7 @@ fn arrange(state: &StageState, options: &StageOptions) -> Arrangement {
     let has_ranking_room = options.is_figure || options.height >= MIN_HEIGHT_WITH_RANKING_PX;
     Arrangement {
         is_figure: options.is_figure,
+        prefers_large_nodes: options.is_phone,
         width: options.width,
         height: options.height,
         nodes: all.iter().filter(|process| process.is_node()).count(),

@@ -39,6 +39,8 @@ pub struct StageOptions {
     pub boxes: Boxes,
     /// Whether the stage is a figure, which is more compact and draws only what its layers explain.
     pub is_figure: bool,
+    /// Whether the stage is Play's on a phone. Its nodes show their roles and terms, at the cost of the labels around them.
+    pub is_phone: bool,
     /// Whether a question is open. The stage then shows the facts, but not what follows from them, such as "can't commit".
     pub hides_outcome: bool,
     pub prospects: Prospects,

@@ -20,7 +20,7 @@ use crate::failover::{Account, Counter, RowKind, tell, tell_stall};
 use crate::formatting::join_sentences;
 use crate::lookup::Words;
 use crate::names::{Names, with_names};
-use crate::writes::describe_writability;
+use crate::writes::{describe_writability, describe_write_news};
 use crate::{store_damage, store_writes};
 use conclave_engine::accounts::failover::{Activity, Failover};
 use conclave_engine::sim::Simulation;
@@ -49,7 +49,7 @@ pub struct WriteStatus {
 pub struct Headline {
     pub severity: Severity,
     pub title: String,
-    /// Whether a write could commit now. `None` unless the nodes replicate writes.
+    /// Whether a write could commit now. `None` unless that is news.
     pub writes: Option<WriteStatus>,
     /// What matters most now, for a view that has no room for the `account`.
     pub details: String,
@@ -83,7 +83,7 @@ pub fn headline(words: &Words, sim: &dyn Simulation) -> Headline {
     }
     let headline = violation.unwrap_or_else(|| leadership_headline(words, sim));
     let names = Names::from_sim(sim);
-    let writes = sim.facts().writability().zip(describe_writability(sim));
+    let writes = sim.facts().writability().zip(describe_write_news(sim));
     Headline {
         title: names.apply(headline.title),
         writes: writes.map(|(fact, text)| WriteStatus { can_commit: fact.can_commit(), text: names.apply(text) }),

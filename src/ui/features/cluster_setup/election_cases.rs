@@ -25,23 +25,23 @@ chunk! { cases:
 
 #[component]
 fn ElectionCases(session: Session) -> impl IntoView {
-    let dialog = Overlays::from_context().election;
+    let overlays = Overlays::from_context();
     let phrase = move |key: &'static str| move || session.setup().with(|_| session.words().find(key));
     let button = move |case: Case, label: &'static str, description: &'static str| {
         let on_click = move |_| {
             let setup = session.setup().get_untracked();
             let plan = ElectionPlan::for_case(&setup, case);
+            overlays.menu.set(None);
             stage_election(session, setup, plan);
         };
         view! { <button class="btn" title=phrase(description) on:click=on_click>{label}</button> }
     };
     view! {
         <div class="election-cases" role="group" aria-label=t!("election-cases-title")>
-            <span class="long" aria-hidden="true">{phrase("case.heading")}</span>
-            <span class="short" aria-hidden="true">{phrase("case.heading.short")}</span>
+            <span aria-hidden="true">{phrase("case.heading")}</span>
             {button(Case::Best, t!("election-case-best"), "case.best")}
             {button(Case::Worst, t!("election-case-worst"), "case.worst")}
-            <button class="btn" aria-haspopup="dialog" on:click=move |_| dialog.set(true)>{t!("election-cases-choose")}</button>
+            <button class="btn" aria-haspopup="dialog" on:click=move |_| overlays.election.set(true)>{t!("election-cases-choose")}</button>
         </div>
     }
 }

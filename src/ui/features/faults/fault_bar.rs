@@ -33,7 +33,7 @@ impl FaultButton {
         FaultButton::Network,
     ];
 
-    fn state(self, session: Session) -> ButtonState {
+    pub(super) fn state(self, session: Session) -> ButtonState {
         let plain = |text: &str, shortcut| ButtonState::new(text, Some(shortcut));
         match self {
             FaultButton::Node(action) => node_button_state(session, action, action.target(session)),
@@ -46,7 +46,7 @@ impl FaultButton {
         }
     }
 
-    fn press(self, session: Session, overlays: Overlays) {
+    pub(super) fn press(self, session: Session, overlays: Overlays) {
         match self {
             FaultButton::Node(action) => action.perform(session, action.target(session)),
             FaultButton::WriteTo(node) => ButtonAction::Write.perform(session, Some(node)),
@@ -87,7 +87,7 @@ fn rival_leaders(session: Session) -> Option<[ProcessId; 2]> {
 }
 
 /// The buttons of a bar that offers writes. The button for a second leader takes the place of Pause.
-fn buttons_with_write(session: Session) -> Vec<FaultButton> {
+pub(super) fn buttons_with_write(session: Session) -> Vec<FaultButton> {
     let [crash, pause, network] = FaultButton::DEFAULTS;
     match rival_leaders(session) {
         Some([older, newer]) => vec![FaultButton::WriteTo(older), FaultButton::WriteTo(newer), crash, network],
@@ -129,6 +129,12 @@ pub fn FaultBar(
         let write = (offers_write && overlays.panels.has_board.get()).then_some(FaultButton::Node(ButtonAction::Write));
         write.into_iter().chain(buttons.iter().copied()).collect()
     });
+    view! { <ActionBar last_action><FaultButtons session shown/></ActionBar> }
+}
+
+#[component]
+pub(super) fn FaultButtons(session: Session, shown: Memo<Vec<FaultButton>>) -> impl IntoView {
+    let overlays = Overlays::from_context();
     let count = Memo::new(move |_| shown.with(Vec::len));
     // Each place keeps its element, so that the focus stays in the bar when a second leader comes or goes.
     let button = move |index: usize| {
@@ -142,9 +148,7 @@ pub fn FaultBar(
         view! { <BarButton state=state.into() on_press/> }
     };
     view! {
-        <ActionBar last_action>
-            <LazyPartitionBar session/>
-            {move || (0..count.get()).map(button).collect_view()}
-        </ActionBar>
+        <LazyPartitionBar session/>
+        {move || (0..count.get()).map(button).collect_view()}
     }
 }

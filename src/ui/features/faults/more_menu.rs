@@ -2,27 +2,48 @@
 
 use super::fault_bar::{describe_undo, has_cut_link};
 use super::message_actions::step_by_step_item;
+use super::more_sheet::MoreSheet;
 use super::node_actions::{ButtonAction, status_of};
 use super::node_items::{action_item, node_items};
 use super::partition_bar::start_partition;
 use super::region_actions::region_items;
 use super::split_vote::force_split_vote;
+use crate::ui::browser::history;
+use crate::ui::browser::media::has_phone_layout;
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::features::overlays::Overlays;
+use crate::ui::features::stage::{StageLegend, StageSignals};
 use crate::ui::session::Session;
 use crate::ui::widgets::menu::{ButtonMenu, dialog_item, disabled_item, item, section, submenu};
 use crate::ui::widgets::menu_button::Menu;
 use conclave_engine::sim::{ProcessId, Status};
+use conclave_formats::url::PageKind;
 use conclave_text::t;
 use leptos::prelude::*;
 
 /// The top level has at most three entries for the node, four for the cluster and six for the run.
 #[component]
 pub fn MoreMenu(session: Session) -> impl IntoView {
-    view! { <ButtonMenu menu=Menu::More label=t!("controls-more") class="more-menu">{more_sections(session)}</ButtonMenu> }
+    let content = move || {
+        if has_phone_layout() && history::current_page() == PageKind::Play {
+            return view! { <MoreSheet session/> }.into_any();
+        }
+        more_sections(session).into_any()
+    };
+    view! {
+        <ButtonMenu menu=Menu::More label=t!("controls-more") class="more-menu">{content()}</ButtonMenu>
+        <ButtonMenu menu=Menu::Legend label=t!("legend-title")>
+            {use_context::<StageSignals>().map(|signals| view! { <StageLegend signals/> })}
+        </ButtonMenu>
+    }
 }
 
-fn more_sections(session: Session) -> impl IntoView {
+/// A submenu, or on a phone the items themselves, so that each is two taps away.
+fn group(title: &'static str, items: Vec<AnyView>) -> Vec<AnyView> {
+    if has_phone_layout() { items } else { submenu(title, items).into_iter().collect() }
+}
+
+pub(super) fn more_sections(session: Session) -> impl IntoView {
     let target = ButtonAction::CrashOrRestart.target(session);
     let node = match target {
         Some(process) => section(session.with_names(process.to_string()), grouped_node_items(session, process)),
@@ -41,10 +62,7 @@ fn grouped_node_items(session: Session, process: ProcessId) -> Vec<AnyView> {
     let mut items: Vec<_> =
         supported.map(|action| action_item(session, action, process, false, Session::apply_button_action)).collect();
     let omitted = [ButtonAction::CrashOrRestart, ButtonAction::PauseOrResume, common[0], common[1]];
-    items.extend(submenu(
-        t!("menu-other-actions"),
-        node_items(session, process, &omitted, Session::apply_button_action),
-    ));
+    items.extend(group(t!("menu-other-actions"), node_items(session, process, &omitted, Session::apply_button_action)));
     items
 }
 
@@ -59,9 +77,9 @@ fn cluster_items(session: Session, target: Option<ProcessId>) -> Vec<AnyView> {
         (Some(process) != target).then(|| action_item(session, action, process, true, Session::apply_button_action))
     };
     let topology = session.with_sim(|sim| sim.topology());
-    let mut items = Vec::from_iter(submenu(t!("menu-recover"), topology.all().filter_map(recovery).collect()));
+    let mut items = group(t!("menu-recover"), topology.all().filter_map(recovery).collect());
     let regions = session.with_sim(|sim| sim.labels().regions.clone());
-    items.extend(submenu(
+    items.extend(group(
         t!("cluster-regions"),
         regions.iter().flat_map(|region| region_items(session, region, Session::apply_button_action)).collect(),
     ));
@@ -80,7 +98,7 @@ fn cluster_items(session: Session, target: Option<ProcessId>) -> Vec<AnyView> {
     {
         network.push(dialog_item(t!("election-menu-item"), None, overlays.election));
     }
-    items.extend(submenu(session.words().find("menu.network").unwrap_or(t!("menu-network")), network));
+    items.extend(group(session.words().find("menu.network").unwrap_or(t!("menu-network")), network));
     // Only Play can replace its run. Elsewhere, there is no cluster picker to lead to the settings.
     match SearchDialogState::from_context() {
         Some(_) if !session.elects_leader() => items.push(dialog_item(t!("duel-title"), None, overlays.duel)),
@@ -104,7 +122,7 @@ fn run_items(session: Session) -> Vec<AnyView> {
     let earlier = session.runs().into_iter().filter(|run| run.branched_at.is_some());
     let switches = earlier
         .map(|run| item(t!("menu-back-to-run", run = run.name), None, move || session.switch_to_run(run.number)));
-    items.extend(submenu(t!("menu-saved-runs"), switches.collect()));
+    items.extend(group(t!("menu-saved-runs"), switches.collect()));
     items.push(diagram_item(overlays));
     let Some(search) = SearchDialogState::from_context() else {
         // On Play, the header's menu has this item.
@@ -114,10 +132,7 @@ fn run_items(session: Session) -> Vec<AnyView> {
     items.push(item(t!("settings-reset"), None, move || session.reset()));
     if let Some(rules) = RulesDialogState::from_context().filter(|_| !session.has_code()) {
         let dialogs = [(t!("search-disable-rule"), rules.0), (t!("search-title"), search.open)];
-        items.extend(submenu(
-            t!("menu-break-rules"),
-            dialogs.map(|(label, open)| dialog_item(label, None, open)).into(),
-        ));
+        items.extend(group(t!("menu-break-rules"), dialogs.map(|(label, open)| dialog_item(label, None, open)).into()));
     }
     items
 }

@@ -6,13 +6,16 @@ use super::node_actions::{ButtonAction, is_isolated, status_of};
 use super::node_items::{action_item, node_items};
 use super::region_actions::region_items;
 use crate::ui::browser::dom::target_element;
+use crate::ui::browser::history;
 use crate::ui::browser::listeners::{add_listener, add_window_listener};
+use crate::ui::browser::media::has_phone_layout;
 use crate::ui::browser::timers::on_next_frame;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::stage_menu::{MenuSubject, StageMenu, Trigger};
 use crate::ui::session::Session;
 use crate::ui::widgets::menu::{Anchor, Popup, item, section, submenu};
 use conclave_engine::sim::{Fault, FlightState, MessageId, ProcessId, Simulation, Status, Target};
+use conclave_formats::url::PageKind;
 use conclave_render::picture::{Gesture, LineKind, LineTarget, connected_groups};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -57,7 +60,10 @@ fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
             (region.name.clone(), (region_items(session, &region, Session::apply_stage_action), Vec::new()))
         }
     };
-    if menu.trigger == Trigger::RightClick {
+    // Only Play has its card below the picture, which a sheet can cover.
+    let is_sheet = has_phone_layout() && history::current_page() == PageKind::Play;
+    let beside = Anchor::Beside { area: menu.anchor, prefers_left: menu.prefers_left };
+    if is_sheet || menu.trigger == Trigger::RightClick {
         items.extend(more);
     } else {
         items.extend(submenu(t!("controls-more"), more));
@@ -67,7 +73,7 @@ fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
     let name = title.clone();
     let popup = view! {
         <Popup
-            anchor=Anchor::Beside { area: menu.anchor, prefers_left: menu.prefers_left }
+            anchor=if is_sheet { Anchor::Sheet } else { beside }
             opener=document().active_element()
             label=t!("faults-menu", target = title)
             class="stage-menu"

@@ -3,13 +3,15 @@
 use crate::ui::browser::clipboard::write_clipboard;
 use crate::ui::browser::history;
 use crate::ui::browser::languages::{self, Language};
+use crate::ui::browser::media::has_phone_layout;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::scope::spawn;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::saved_scenes;
+use crate::ui::session::autosave::last_run;
 use crate::ui::session::{Session, autosave};
 use crate::ui::widgets::key_cap::KeyCap;
-use crate::ui::widgets::menu::{ButtonMenu, dialog_item, item};
+use crate::ui::widgets::menu::{ButtonMenu, dialog_item, item, section};
 use crate::ui::widgets::menu_button::Menu;
 use conclave_formats::Setup;
 use conclave_formats::url::PageKind;
@@ -32,8 +34,33 @@ pub struct LessonMoment {
 pub fn HeaderMenus(session: Option<Session>, lesson: Option<LessonMoment>) -> impl IntoView {
     view! {
         <ButtonMenu menu=Menu::Tools label=t!("nav-tools")>{tool_links()}{teaching_tools(session)}</ButtonMenu>
-        <ButtonMenu menu=Menu::Main label=t!("menu-title")>{main_items(session, lesson)}</ButtonMenu>
+        <ButtonMenu menu=Menu::Main label=t!("menu-title") class="main-menu">{main_menu(session, lesson)}</ButtonMenu>
     }
+}
+
+/// On a phone, the menu also has the pages, Search and the tools.
+fn main_menu(session: Option<Session>, lesson: Option<LessonMoment>) -> AnyView {
+    let items = main_items(session, lesson);
+    if !has_phone_layout() {
+        return items.into_any();
+    }
+    let link = |page: PageKind, label: &'static str, url: String| {
+        let is_current = page == history::current_page();
+        // On Play, following the link would discard the run.
+        let keeps_run = is_current && page == PageKind::Play && session.is_some_and(|session| !session.has_code());
+        view! { <a class="menu-item" href=(!keeps_run).then_some(url) aria-current=is_current.then_some("page")>{label}</a> }
+    };
+    view! {
+        <nav class="menu-pages" aria-label=t!("nav-pages")>
+            <a class="menu-item online-only" href="guide/">{t!("nav-guide")}</a>
+            {link(PageKind::Play, t!("nav-play"), last_run::url())}
+            {link(PageKind::Learn, t!("nav-learn"), "#/learn".into())}
+            {link(PageKind::Search, t!("nav-search"), "#/search".into())}
+        </nav>
+        {section(t!("nav-tools"), vec![tool_links().into_any(), teaching_tools(session).into_any()])}
+        {section(t!("menu-this-page"), items)}
+    }
+    .into_any()
 }
 
 /// Where the page has the tool, its link applies to the open run instead of replacing it.

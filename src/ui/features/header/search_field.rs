@@ -1,6 +1,7 @@
 //! The header's search field and its `/` shortcut. Nothing is downloaded until the user types in it.
 
 use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::media::has_phone_layout;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::scope::spawn;
 use crate::ui::browser::{dom, listeners};
@@ -53,7 +54,11 @@ pub fn SearchField(shortcut: SearchShortcut) -> impl IntoView {
         let is_shortcut = event.key() == "/" && !event.ctrl_key() && !event.meta_key() && is_enabled.get_untracked();
         if is_shortcut && !is_typing && dom::query("dialog[open]").is_none() {
             event.prevent_default();
-            dom::focus(dom::query(field));
+            if field == FIELD && has_phone_layout() {
+                let _ = window().location().set_hash("/search");
+            } else {
+                dom::focus(dom::query(field));
+            }
         }
     });
     let submit = |event: SubmitEvent| {

@@ -42,6 +42,9 @@ pub fn SiteHeader(
     #[prop(optional, into)] has_coding_task: Signal<bool>,
     #[prop(optional)] lesson: Option<LessonMoment>,
     #[prop(optional)] search_shortcut: SearchShortcut,
+    /// A control that follows the name.
+    #[prop(optional)]
+    children: Option<Children>,
 ) -> impl IntoView {
     let (overlays, current) = (Overlays::from_context(), history::current_page());
     // The code editor is on the Play page, but is listed under Tools, and its tasks under Learn.
@@ -78,6 +81,7 @@ pub fn SiteHeader(
         <header class="site-header">
             <a class="skip-link" href=main_content.unwrap_or("#stage") on:click=skip>{t!("nav-skip")}</a>
             <p class="brand"><Logo/><span>"Conclave"</span><small>{t!("nav-tagline")}</small></p>
+            {children.map(|children| children())}
             <nav aria-label=t!("nav-pages") class:on-tool=is_tool>
                 <a class="header-item online-only" href="guide/">{t!("nav-guide")}</a>
                 {link(PageKind::Play, t!("nav-play"), last_run::url)}

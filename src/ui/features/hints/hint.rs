@@ -23,6 +23,7 @@ pub fn Hint(
     has_replay: WriteSignal<bool>,
     /// Switched by the Show answers button, in a run that asks who can be elected.
     shows_answers: RwSignal<bool>,
+    is_phone: Memo<bool>,
 ) -> impl IntoView {
     let is_dismissed = RwSignal::new(false);
     Effect::new(move |_| set_guiding(session, !is_dismissed.get() && !session.has_code()));
@@ -51,7 +52,7 @@ pub fn Hint(
         session.panel_tick().track();
         match suggestion.get() {
             Some(_) if has_seen_fencing.get() => t!("hint-finished").into(),
-            Some(suggestion) => step_text(session, suggestion, is_untouched()),
+            Some(suggestion) => step_text(session, suggestion, is_untouched(), is_phone.get()),
             None if is_held.get() => String::new(),
             None => session.with_names(description()),
         }

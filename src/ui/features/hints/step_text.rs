@@ -16,9 +16,12 @@ pub(super) fn click_verb() -> &'static str {
     if has_touch_screen() { t!("hint-tap") } else { t!("hint-click") }
 }
 
-pub(super) fn step_text(session: Session, suggestion: Suggestion, is_untouched: bool) -> String {
+/// A phone has room only for the question, which the hint's button follows.
+pub(super) fn step_text(session: Session, suggestion: Suggestion, is_untouched: bool, is_phone: bool) -> String {
     let question = question(session, suggestion, is_untouched);
-    let Some(gesture) = gesture(session, suggestion, is_untouched) else { return question.into() };
+    let Some(gesture) = gesture(session, suggestion, is_untouched).filter(|_| !is_phone) else {
+        return question.into();
+    };
     // These steps first say what has happened.
     let is_statement = match suggestion {
         Suggestion::Restart | Suggestion::ResumeAndRetry | Suggestion::Watch => true,

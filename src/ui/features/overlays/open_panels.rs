@@ -1,5 +1,6 @@
 //! Tracks the side panel's tab, the board and the message diagram, and remembers them between visits.
 
+use crate::ui::browser::media::has_phone_layout;
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::browser::storage::{Area, storage_key};
 use conclave_formats::url::SharedTab;
@@ -52,6 +53,8 @@ pub struct OpenPanels {
     pub board_choice: ReadSignal<Option<bool>>,
     /// Whether the stage shows the board.
     pub has_board: ReadSignal<bool>,
+    /// The tabs that the side panel offers.
+    pub offered: RwSignal<Vec<Tab>>,
     set_tab: WriteSignal<Option<Tab>>,
     set_diagram: WriteSignal<bool>,
     set_board_choice: WriteSignal<Option<bool>>,
@@ -64,11 +67,23 @@ impl OpenPanels {
         let stored = Area::Local.get(STORAGE_KEY).unwrap_or_default();
         let is_stored = |id: &str| stored.split(' ').any(|other| other == id);
         let tab = STORED_TABS.iter().find(|(id, _)| is_stored(id)).map(|&(_, tab)| tab);
-        let (tab, set_tab) = signal(tab);
+        // On a phone, a panel would cover the story.
+        let (tab, set_tab) = signal(tab.filter(|_| !has_phone_layout()));
         let (diagram, set_diagram) = signal(is_stored(DIAGRAM_ID));
         let (board_choice, set_board_choice) = signal(is_stored(BOARD_ID).then_some(true));
         let (has_board, set_has_board) = signal(false);
-        OpenPanels { tab, diagram, board_choice, has_board, set_tab, set_diagram, set_board_choice, set_has_board }
+        let offered = RwSignal::default();
+        OpenPanels {
+            tab,
+            diagram,
+            board_choice,
+            has_board,
+            offered,
+            set_tab,
+            set_diagram,
+            set_board_choice,
+            set_has_board,
+        }
     }
 
     pub fn open_tab(self, tab: Tab) {

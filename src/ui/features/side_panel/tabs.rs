@@ -1,9 +1,11 @@
 //! The side panel and its tabs. On an upright screen, it is a sheet below the stage.
 
 use crate::ui::browser::dom;
+use crate::ui::browser::reactive::render_effect;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::widgets::icon::{Glyph, Icon};
+use crate::ui::widgets::menu_button::Menu;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -20,6 +22,21 @@ fn appearance(tab: Tab) -> (&'static str, Glyph) {
     }
 }
 
+/// The tabs as the items of a menu.
+pub fn tab_items() -> Vec<AnyView> {
+    let overlays = Overlays::from_context();
+    let tab_item = move |tab: Tab| {
+        let is_open = if tab == Tab::Log { overlays.panels.has_board.get() } else { overlays.panels.is_open(tab) };
+        let on_click = move |_| {
+            overlays.toggle_tab(tab);
+            dom::focus_after_render("#side-panel .panel-content");
+        };
+        view! { <button class="menu-item" aria-pressed=is_open.to_string() on:click=on_click>{appearance(tab).0}</button> }
+            .into_any()
+    };
+    overlays.panels.offered.get().into_iter().map(tab_item).collect()
+}
+
 #[component]
 pub fn SidePanel(
     #[prop(into)] tabs: Signal<Vec<Tab>>,
@@ -31,10 +48,14 @@ pub fn SidePanel(
 ) -> impl IntoView {
     let overlays = Overlays::from_context();
     let tabs = Memo::new(move |_| tabs.get());
+    render_effect(move || overlays.panels.offered.set(tabs.get()));
     let open_tab = Memo::new(move |_| overlays.panels.tab.get().filter(|tab| tabs.with(|tabs| tabs.contains(tab))));
     let is_covered = move || overlays.question.with(Option::is_some);
     let close = move |_| {
-        dom::focus(dom::query(".panel-tabs [aria-controls=side-panel][aria-expanded=true]"));
+        let tab_button = dom::query(".panel-tabs [aria-controls=side-panel][aria-expanded=true]");
+        // Play hides the tabs on a phone, and the focus then stays on More.
+        dom::focus(Menu::More.button());
+        dom::focus(tab_button);
         overlays.panels.close_tab();
     };
     let page = move || {

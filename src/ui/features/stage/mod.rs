@@ -22,7 +22,7 @@ mod svg_motion;
 mod view;
 mod write_layer;
 
-pub use legend::StageLegend;
+pub use legend::{StageLegend, inline_marks};
 
 pub use signals::StageSignals;
 pub use static_stage::StaticStage;

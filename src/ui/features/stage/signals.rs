@@ -5,8 +5,8 @@ use crate::ui::browser::reactive::SetIfChanged;
 use conclave_engine::sim::{Changes, Inspection, MessageId, Micros, Simulation};
 use conclave_render::model::{Point, Rect, fmt_num, motion};
 use conclave_render::picture::{
-    BoardTopic, Boxes, Layers, Legend, LineTarget, Part, Picture, StageOptions, StageState, SystemView, Target,
-    render_marks,
+    BoardTopic, Boxes, Layers, Legend, LegendEntry, LineTarget, Part, Picture, StageOptions, StageState, SystemView,
+    Target, render_marks,
 };
 use leptos::prelude::*;
 
@@ -23,6 +23,8 @@ pub struct StageSignals {
     /// The service, the store and the ranking, described for screen readers.
     pub(super) description: RwSignal<String>,
     pub(super) legend: RwSignal<Legend>,
+    /// The entries of the legend that matter now. Empty unless the stage is a phone's.
+    pub(super) current_marks: RwSignal<Vec<LegendEntry>>,
     /// The description and the position of the message that is pointed at or selected.
     pub(super) message_name: RwSignal<Option<(String, Point)>>,
     pub(super) has_messages: RwSignal<bool>,
@@ -82,6 +84,7 @@ impl StageSignals {
             countdown: RwSignal::new(String::new()),
             description: RwSignal::new(String::new()),
             legend: RwSignal::new(Legend::default()),
+            current_marks: RwSignal::new(Vec::new()),
             message_name: RwSignal::new(None),
             has_messages: RwSignal::new(false),
             needs_boxes: RwSignal::new(false),
@@ -173,6 +176,11 @@ impl StageSignals {
             self.bounds.set_if_changed(picture.layout.bounds);
             self.parts.set_if_changed(picture.parts(now));
             self.legend.set_if_changed(picture.legend());
+            self.current_marks.set_if_changed(if frame.options.is_phone {
+                picture.current_marks()
+            } else {
+                Vec::new()
+            });
             self.lines.set_if_changed(picture.lines());
             self.description.set_if_changed(picture.describe_boxes());
             self.countdown.set_if_changed(render_marks(&picture.countdown(now)));

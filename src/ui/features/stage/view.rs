@@ -15,7 +15,7 @@ use crate::ui::browser::dom::target_element;
 use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
-use crate::ui::browser::media::{prefers_reduced_motion, root_font_size};
+use crate::ui::browser::media::{prefers_reduced_motion, root_font_size, watch_phone_layout};
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::browser::timers::after_delay;
@@ -167,6 +167,7 @@ fn stage_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
 /// Passes the picture its size and its other options.
 fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
     let (signals, has_log, preferences) = (ctx.signals, log_layer(ctx), use_context::<Preferences>());
+    let is_phone = watch_phone_layout();
     render_effect(move || {
         let (width, height) = size.get();
         signals.area.set_if_changed(Rect::new(0.0, 0.0, width, height));
@@ -182,6 +183,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
             is_compared: ctx.session.with_twin().count() > 1,
             prospects: prospects(ctx),
             explains_dashed_lines: ctx.is_play_page,
+            is_phone: ctx.is_play_page && is_phone.get(),
             ..StageOptions::sized(area.w, area.h)
         };
         if preferences.is_some_and(|preferences| preferences.presentation.get()) {

@@ -28,7 +28,7 @@ pub fn StepControls(session: Session, choices: Memo<StepChoices>, shows_cluster:
     view! {
         <div class="step-controls">
             <button class="btn primary" aria-keyshortcuts="Enter" on:click=move |_| session.next_step()>{suggestion}</button>
-            <button class="btn" disabled=move || !has_step.get() on:click=move |_| session.undo()>{t!("steps-undo")}</button>
+            <button class="btn step-undo" disabled=move || !has_step.get() on:click=move |_| session.undo()>{t!("steps-undo")}</button>
             <button class="btn" disabled=is_untouched on:click=move |_| session.start_over()>{t!("steps-start-over")}</button>
             <button class="btn step-view" hidden=has_one_view on:click=move |_| shows_cluster.set(!shows_cluster.get())>{other_view}</button>
         </div>

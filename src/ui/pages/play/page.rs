@@ -7,17 +7,18 @@ use crate::ui::browser::history;
 use crate::ui::browser::listeners::add_window_listener;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::loading::lazy_view::Lazy;
-use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::browser::media::{prefers_reduced_motion, watch_phone_layout};
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::spawn;
 use crate::ui::features::answers::load_answers;
 use crate::ui::features::cluster_setup::election_cases::LazyElectionCases;
-use crate::ui::features::cluster_setup::pickers::Pickers;
+use crate::ui::features::cluster_setup::pickers::{AlgorithmPicker, Pickers};
 use crate::ui::features::code_editor::{CodePanelOutput, LazyCodePanel};
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::features::failover::FailoverRows;
 use crate::ui::features::faults::fault_bar::FaultBar;
+use crate::ui::features::faults::phone_bar::PhoneBar;
 use crate::ui::features::header::site_header::SiteHeader;
 use crate::ui::features::headline::{HeadlineView, is_alarming};
 use crate::ui::features::hints::hint::Hint;
@@ -32,7 +33,7 @@ use crate::ui::features::pseudocode::PseudocodeAccess;
 use crate::ui::features::run_dialogs::{LazyDialogs, LazySubtitle};
 use crate::ui::features::side_panel::run_panel::RunPanel;
 use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
-use crate::ui::features::stage::{StageLegend, StageSignals, WriteLayer};
+use crate::ui::features::stage::{StageLegend, StageSignals, WriteLayer, inline_marks};
 use crate::ui::features::steps::load_step_panels;
 use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
@@ -80,6 +81,8 @@ pub fn PlayPage(
     provide_context(preferences);
     provide_context(alerts);
     let signals = StageSignals::new();
+    provide_context(signals);
+    let marks = inline_marks(session, signals);
     let has_coding_task = RwSignal::new(false);
     let controls = RwSignal::new(None::<Callback<Region, AnyView>>);
     let region = move |region: Region| {
@@ -88,9 +91,18 @@ pub fn PlayPage(
             None => Either::Right(region.placeholder()),
         }
     };
+    let row_marks = marks.clone();
     spawn(async move {
-        let loading =
-            load_controls(session, signals, has_coding_task, reopen, appearance_query, locked, is_default_route);
+        let loading = load_controls(
+            session,
+            signals,
+            row_marks,
+            has_coding_task,
+            reopen,
+            appearance_query,
+            locked,
+            is_default_route,
+        );
         controls.set(loading.await.ok());
     });
     frame_loop::start(session, "stage");
@@ -98,14 +110,14 @@ pub fn PlayPage(
     let defines_terms = move || !is_default_route || session.with_sim(|sim| !sim.history().actions.is_empty());
     view! {
         <div class="frame play" class:projecting=move || preferences.presentation.get()>
-            <SiteHeader session shares_run=true has_coding_task/>
+            <SiteHeader session shares_run=true has_coding_task>{region(Region::Algorithm)}</SiteHeader>
             {region(Region::Alerts)}
             {region(Region::Editor)}
             <main class="workspace">
                 <div class="simulation" class:alarmed=move || is_alarming(session.headline())>
                     <div class="story">
                         {region(Region::Pickers)}
-                        <HeadlineView headline=session.headline() why_button=WhyHeadlineButton().into_any() defines_terms>
+                        <HeadlineView headline=session.headline() why_button=WhyHeadlineButton().into_any() defines_terms marks>
                             {region(Region::Failover)}
                         </HeadlineView>
                         {region(Region::Hint)}
@@ -126,6 +138,8 @@ pub fn PlayPage(
 /// An area of the Play page that is filled in once the lazily loaded `controls` code has arrived.
 #[derive(Clone, Copy)]
 enum Region {
+    /// The algorithm picker, where a phone has it.
+    Algorithm,
     Alerts,
     Editor,
     Pickers,
@@ -149,7 +163,7 @@ impl Region {
             Region::SidePanel => "panel-tabs",
             Region::Timeline if panels.diagram.get_untracked() => "timeline-bar expanded",
             Region::Timeline => "timeline-bar",
-            Region::Alerts | Region::Editor | Region::Failover | Region::Dialogs => "held",
+            Region::Algorithm | Region::Alerts | Region::Editor | Region::Failover | Region::Dialogs => "held",
         };
         view! { <div class=class data-coming=""></div> }
     }
@@ -174,6 +188,7 @@ chunk! { controls:
     fn load_controls(
         session: Session,
         stage: StageSignals,
+        marks: ViewFn,
         has_coding_task: RwSignal<bool>,
         reopen: Callback<()>,
         appearance_query: String,
@@ -208,23 +223,27 @@ chunk! { controls:
         let code = CodePanelOutput { has_task: has_coding_task, result: RwSignal::new(None) };
         let (hint_has_replay, set_hint_has_replay) = signal(false);
         let shows_answers = stage.shows_answers;
+        let is_phone = watch_phone_layout();
         Callback::new(move |region| match region {
+            Region::Algorithm => view! { <Show when=move || is_phone.get()><AlgorithmPicker session/></Show> }.into_any(),
             Region::Alerts => view! { <AlertBar/> }.into_any(),
             Region::Editor => view! { <LazyCodePanel session on_open_file output=code/> }.into_any(),
             Region::Pickers => view! {
-                <Pickers session/>
+                <Show when=move || !is_phone.get()><Pickers session/></Show>
                 <Lazy when=needs_answers load=move || load_answers(session)/>
             }
             .into_any(),
-            Region::Failover => view! { <FailoverRows session/> }.into_any(),
+            Region::Failover => view! { <FailoverRows session is_folded=is_phone marks=marks.clone()/> }.into_any(),
             Region::Hint => view! {
-                <Hint session introduces=is_default_route has_replay=set_hint_has_replay shows_answers/>
+                <Hint session introduces=is_default_route has_replay=set_hint_has_replay shows_answers is_phone/>
                 {(!locked).then(|| view! { <LazyElectionCases session/> })}
             }
             .into_any(),
             Region::Actions => view! {
                 <Lazy when=shows_steps load=move || load_step_panels(session, stage, true) on_error=Callback::new(move |()| session.set_stepping(false))/>
-                <FaultBar session follows_writes=true/>
+                <Show when=move || is_phone.get() fallback=move || view! { <FaultBar session follows_writes=true/> }>
+                    <PhoneBar session/>
+                </Show>
                 <WriteLayer session signals=stage/>
             }
             .into_any(),
@@ -241,11 +260,7 @@ chunk! { controls:
             .into_any(),
             Region::Timeline => view! {
                 <LazySubtitle session/>
-                <TimelineBar sessions=vec![session]>
-                    <Scrubber session numbers_rows=true/>
-                    <SlowMotionIndicator session introduces=is_default_route holds=true/>
-                    <FastForwardIndicator sessions=vec![session]/>
-                </TimelineBar>
+                {move || is_phone.with(|&is_phone| untrack(|| timeline(session, is_default_route, is_phone)))}
             }
             .into_any(),
             Region::Dialogs => view! {
@@ -259,4 +274,17 @@ chunk! { controls:
             .into_any(),
         })
     }
+}
+
+/// A phone has its timeline in More, but the indicators stay, because they also set the pace of playback.
+fn timeline(session: Session, introduces: bool, is_phone: bool) -> AnyView {
+    let indicators = view! {
+        <SlowMotionIndicator session introduces holds=true/>
+        <FastForwardIndicator sessions=vec![session]/>
+    };
+    if is_phone {
+        return view! { <div hidden>{indicators}</div> }.into_any();
+    }
+    view! { <TimelineBar sessions=vec![session]><Scrubber session numbers_rows=true/>{indicators}</TimelineBar> }
+        .into_any()
 }

@@ -2,7 +2,7 @@
 
 use super::{Facts, Period, Periods, Standing};
 use crate::sim::journal::Mark;
-use crate::sim::{CommitRule, CompactSort, Micros, NodeSet, ProcessId, Simulation, WritePath};
+use crate::sim::{CommitRule, CompactSort, Micros, NodeSet, ProcessId, SECOND, Simulation, WritePath};
 
 /// What keeps every write from committing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -56,6 +56,11 @@ impl Writability {
 
     pub fn can_commit(self) -> bool {
         self.missing.is_none()
+    }
+
+    /// Whether writes can commit, but would stop if one more of the leader's replicas failed.
+    pub fn has_no_margin(self) -> bool {
+        self.can_commit() && self.needs > 0 && self.has == self.needs
     }
 
     /// Applies the `rule` of `leader`, whose writes these nodes would acknowledge.
@@ -160,6 +165,15 @@ impl<'a> Facts<'a> {
     /// touch. Empty without a history or a [`writability`](Self::writability).
     pub fn write_outages(self) -> &'a [WriteOutage] {
         &self.kernel.facts.write_outages.list
+    }
+
+    /// Whether a write outage ended recently: within its own length, or else a second. The wait for the first leader
+    /// doesn't count.
+    pub fn have_writes_just_resumed(self) -> bool {
+        let Some(Period { from, until: Some(until) }) = self.write_outages().last().map(|it| it.period) else {
+            return false;
+        };
+        from > 0 && self.sim.now() - until <= (until - from).max(SECOND)
     }
 
     /// The write outages that share some time with the span from `from` to `until`, or begin at its end.

@@ -18,6 +18,9 @@ const LABEL_ROOMS: [(LabelRoom, f64); 5] = [
     (LabelRoom::Above, 16.0),
     (LabelRoom::Nowhere, 0.0),
 ];
+/// The choices that come first where a node should have room for its role and its term.
+const LARGE_NODE_ROOMS: [(LabelRoom, f64); 3] =
+    [(LabelRoom::Everywhere, 31.0), (LabelRoom::Above, 31.0), (LabelRoom::Nowhere, 31.0)];
 const SERVER_RADIUS_PX: f64 = 12.0;
 
 impl Arrangement {
@@ -81,9 +84,13 @@ fn evenly_spaced(count: usize, aspect: f64, bottom_gap: f64) -> Vec<Point> {
 impl StageLayout {
     /// Gives every node the largest radius at which all groups fit.
     pub(super) fn place_groups(&mut self) {
-        for (room, smallest) in LABEL_ROOMS {
+        // The labels on the sides of a partition say who can commit, which matters more.
+        let is_large = self.arrangement.prefers_large_nodes && self.areas.len() == 1;
+        let first_choices = if is_large { &LARGE_NODE_ROOMS[..] } else { &[] };
+        for &(room, smallest) in first_choices.iter().chain(&LABEL_ROOMS) {
             // The board says what the labels would, so the nodes don't shrink as far for them.
-            let smallest = if self.board.is_some() && room != LabelRoom::Nowhere { 28.0 } else { smallest };
+            let smallest =
+                if self.board.is_some() && room != LabelRoom::Nowhere { smallest.max(28.0) } else { smallest };
             self.label_room = room;
             self.has_room_for_nodes = self.place_groups_down_to(smallest);
             if self.has_room_for_nodes {

@@ -58,6 +58,8 @@ pub struct Arrangement {
     pub(super) values: Option<ValuesPlace>,
     pub(super) is_ring: bool,
     pub(super) is_figure: bool,
+    /// Whether room for a role and a term inside each node matters more than room for labels.
+    pub(super) prefers_large_nodes: bool,
     /// Whether the labels need room for vote boxes.
     pub(super) has_votes: bool,
 }
