@@ -92,7 +92,7 @@ const shown = await page.evaluate(async () => {
   }
 });
 print("frames until a crash shows", shown, "");
-await page.setViewportSize({ width: 375, height: 812 });
+await page.setViewportSize({ width: 390, height: 664 });
 await page.goto(`${server.url}#/learn/interview/mock/fail-over?part=4&screen=choose`);
 await page.locator(".design-options button").first().click();
 print("frames per second, system design on a phone", (await countFrames(10)).toFixed(1), "");

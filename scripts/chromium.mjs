@@ -30,7 +30,7 @@ export const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 200_0
  * @param {string} siteUrl
  */
 export async function openSlowPhone(browser, siteUrl) {
-  const page = await browser.newPage({ viewport: { width: 375, height: 812 } });
+  const page = await browser.newPage({ viewport: { width: 390, height: 664 } });
   // Starting the tab's process is not part of loading a page.
   await page.goto(`${siteUrl}chunks.json`);
   const session = await page.context().newCDPSession(page);

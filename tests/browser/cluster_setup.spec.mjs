@@ -68,7 +68,7 @@ test("advanced settings can apply to the first election", async ({ page }) => {
 });
 
 test.describe("on a phone", () => {
-  test.use({ viewport: { width: 375, height: 812 }, hasTouch: true });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
   test("three regions that are 80 ms apart survive the loss of the leader's region", async ({ page }) => {
     const play = new PlayPage(page);
@@ -157,7 +157,7 @@ test("Patroni on two sites fails over only while etcd keeps its majority", async
 test("when etcd goes down with one of two sites, the hint offers a tiebreaker", async ({ page }) => {
   const play = new PlayPage(page);
   const follow = (name) => play.hint.getByRole("button", { name }).click();
-  await page.setViewportSize({ width: 375, height: 812 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await openApp(page, "#/play/raft", { firstVisit: true });
   await play.algorithmPicker.click();
   await play.menuItem("Patroni").click();

@@ -31,7 +31,7 @@ test("the rows tell a failover, and each goes to its moment", async ({ page }) =
 
 test("a phone shows the current row, and the others with the phases on a tap", async ({ page }) => {
   const play = new PlayPage(page);
-  await page.setViewportSize({ width: 375, height: 812 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await play.open(DROPPED_VOTE, { firstVisit: true });
   await expect(play.failoverRows).toHaveCount(1);
   await play.allRowsButton.click();

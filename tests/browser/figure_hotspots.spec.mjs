@@ -22,7 +22,7 @@ async function click(page, hotspot) {
   await page.mouse.up();
 }
 
-test.use({ viewport: { width: 375, height: 812 } });
+test.use({ viewport: { width: 390, height: 664 } });
 
 for (const [subject, action] of Object.entries({ node: "crash: leader", link: "cut: { from: N1, to: N2 }" })) {
   test(`a click on the ${subject} presses the button once`, async ({ page, record, openPage }) => {

@@ -33,7 +33,7 @@ test("the Lab opens on the timeout question and gives a rough answer while it ru
 
 test("on a phone, the answer is on the first screen and the settings can be expanded", async ({ page }) => {
   const lab = new LabPage(page);
-  await page.setViewportSize({ width: 375, height: 812 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await openApp(page, "#/lab/trade-off?seeds=1..1");
   await lab.expectFinished(18);
   await expect(lab.recommendation).toBeInViewport({ ratio: 1 });

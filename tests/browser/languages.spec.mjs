@@ -22,7 +22,7 @@ test("the menu switches a run to German, whose labels fit their controls, and ba
   await app.expectShown("de", GERMAN_HEADLINE);
   for (const [width, height] of [
     [360, 640],
-    [375, 812],
+    [390, 664],
     [1280, 800],
   ]) {
     await page.setViewportSize({ width, height });

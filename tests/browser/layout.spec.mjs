@@ -71,7 +71,7 @@ test("the page adapts to low windows, 400% zoom and wide letter spacing", async 
     });
     await expectFits(page, 1280, 800);
     await expectFits(page, 768, 1024);
-    await expectFits(page, 375, 812);
+    await expectFits(page, 390, 664);
     await expectFits(page, 360, 640);
   });
 });

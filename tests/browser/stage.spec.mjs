@@ -115,7 +115,7 @@ test("the ZooKeeper recipe's text stays at 12 px next to an open panel on a smal
   await play.tabs.filter({ hasText: "Pseudocode" }).click();
   for (const viewport of [
     { width: 1024, height: 640 },
-    { width: 375, height: 812 },
+    { width: 390, height: 664 },
   ]) {
     await page.setViewportSize(viewport);
     await expect.poll(() => play.stage.smallestText()).toBeGreaterThan(11.95);

@@ -1,16 +1,18 @@
 //! The rows that tell the current account, and the bar that shows where the time of a failover went.
 
 use crate::ui::browser::dom;
+use crate::ui::browser::listeners::observe_size;
 use crate::ui::browser::timers::on_next_frame;
 use crate::ui::session::Session;
 use conclave_engine::sim::journal::Mark;
 use conclave_render::model::escape_xml;
-use conclave_text::failover::{Row, RowKind, TimeSpent};
+use conclave_text::failover::{Row, RowKind, TimeSpent, telling_row};
 use conclave_text::t;
 use leptos::prelude::*;
 
 /// The most rows that an account has.
 const MAX_ROWS: usize = 6;
+const SCROLLER: &str = ".headline-body";
 
 /// The rows as they were when the user clicked one. They stay while the run rests there, so that later rows remain in reach.
 #[derive(Clone, PartialEq)]
@@ -43,7 +45,9 @@ pub fn FailoverRows(
         move || session.headline().with(|headline| headline.account.as_ref().map(|account| account.rows.clone()));
     let rows = Memo::new(move |_| visit.get().map(|visit| visit.rows).or_else(told).unwrap_or_default());
     let visited = Memo::new(move |_| visit.with(|visit| Some(visit.as_ref()?.index)));
-    let latest = move || rows.with(|rows| rows.iter().rposition(|row| !row.is_routine));
+    let latest = move || {
+        rows.with(|rows| if is_folded.get() { telling_row(rows) } else { rows.iter().rposition(|row| !row.is_routine) })
+    };
     let opened = RwSignal::new(None::<usize>);
     let account = Memo::new(move |_| (session.generation().get(), rows.with(|rows| rows.first().map(|row| row.mark))));
     Effect::new(move |_| account.with(|_| opened.set(None)));
@@ -53,6 +57,12 @@ pub fn FailoverRows(
         current.track();
         if is_folded.get() {
             on_next_frame(scroll_to_current_row);
+        }
+    });
+    // The question below the rows changes their room.
+    Effect::new(move |_| {
+        if let Some(list) = dom::query(SCROLLER).filter(|_| is_folded.get()) {
+            observe_size(&list, |_| scroll_to_current_row());
         }
     });
     let on_seek = Callback::new(move |(index, mark): (usize, Mark)| {
@@ -92,7 +102,7 @@ pub fn FailoverRows(
 
 /// Scrolls no further than the current row needs, so that the first rows stay in view if they can.
 fn scroll_to_current_row() {
-    let (Some(list), Some(row)) = (dom::query(".headline-body"), dom::query(".failover [aria-current]")) else {
+    let (Some(list), Some(row)) = (dom::query(SCROLLER), dom::query(".failover [aria-current]")) else {
         return;
     };
     let overhang = row.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();

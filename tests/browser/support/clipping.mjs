@@ -220,7 +220,8 @@ function findInPage(within) {
     for (const text of shownTexts(root)) {
       checkLabel(text);
       checkWords(text);
-      checkFont(text.parentElement);
+      // A message grows as it leaves its node.
+      if (!text.parentElement.closest(".messages")) checkFont(text.parentElement);
     }
   }
   checkPage();

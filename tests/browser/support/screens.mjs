@@ -9,7 +9,7 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 export const VIEWPORTS = {
   desktop: { width: 1280, height: 800 },
   projector: { width: 1920, height: 1080 },
-  phone: { width: 375, height: 812 },
+  phone: { width: 390, height: 664 },
   embed: { width: 640, height: 400 },
   narrowEmbed: { width: 320, height: 480 },
 };

@@ -298,3 +298,15 @@ fn screen_readers_get_the_record_of_each_service() {
     let queue = description("zookeeper");
     assert!(queue.starts_with("Queue: NODE owns znode 0; NODE owns znode 1 and watches NODE's znode"), "{queue}");
 }
+
+#[test]
+fn five_nodes_show_their_roles_and_terms_on_a_phone() {
+    let run = run("{algorithm: raft, nodes: 5, first_leader: N1}", 2_000_000);
+    for (width, height) in [(390.0, 299.0), (360.0, 224.0), (319.0, 295.0)] {
+        let picture = picture(run.sim.as_ref(), &StageOptions { is_phone: true, ..StageOptions::sized(width, height) });
+        let texts =
+            |node: usize| labels_in(&picture.nodes[node].text).iter().map(|it| it.text.clone()).collect::<Vec<_>>();
+        assert_eq!(texts(0), ["Leader", "term 1", "N1"], "{width} x {height}");
+        assert_eq!(texts(1), ["Follower", "term 1", "N2"], "{width} x {height}");
+    }
+}

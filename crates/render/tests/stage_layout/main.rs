@@ -36,6 +36,8 @@ const SIZES: [(f64, f64); 3] = [(375.0, 432.0), (580.0, 570.0), (1_240.0, 800.0)
 /// Sizes that random runs are also checked at: a small phone, a phone held sideways, an embed, and half of Compare on a
 /// phone.
 const AWKWARD_SIZES: [(f64, f64); 4] = [(320.0, 300.0), (812.0, 260.0), (640.0, 380.0), (375.0, 210.0)];
+/// Play's picture on a phone, on a small one and in landscape.
+const PHONE_SIZES: [(f64, f64); 3] = [(390.0, 299.0), (360.0, 224.0), (319.0, 295.0)];
 /// The stage of a lesson on a laptop and on a phone.
 const LESSON_SIZES: [(f64, f64); 2] = [(875.0, 660.0), (375.0, 350.0)];
 /// The most moments checked in one scripted run.
@@ -121,6 +123,7 @@ impl Sweep {
         for _ in 0..8 {
             self.check(&format!("a figure of {run}"), sim.as_ref(), &figure_sizes, &figure.options(0.0, Boxes::NONE));
             self.check(&run, sim.as_ref(), &[&SIZES[..], &AWKWARD_SIZES].concat(), &options);
+            self.check(&run, sim.as_ref(), &PHONE_SIZES, &StageOptions { is_phone: true, ..options.clone() });
             let fault = random.fault(sim.as_ref());
             sim.inject(Initiator::User, &fault);
             sim.run_until(sim.now() + random.below(700) as u64 * MILLISECOND);

@@ -3,6 +3,7 @@
 mod base_url;
 mod code_drafts;
 mod figure_playback;
+mod first_marks;
 mod grading;
 mod grading_results;
 mod job_queue;

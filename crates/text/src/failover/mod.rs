@@ -262,3 +262,12 @@ impl Teller<'_> {
         self.name_faults(&faults.without(&self.failover.cause.faults))
     }
 }
+
+/// The row whose sentence says most, for a view that has room for only one. That is the latest news, except that the
+/// reason for a win outranks a harmless cost.
+pub fn telling_row(rows: &[Row]) -> Option<usize> {
+    let latest = rows.iter().rposition(|row| !row.is_routine)?;
+    let is_harmless_cost = matches!(rows[latest].kind, RowKind::Cost | RowKind::Impact) && !rows[latest].is_alarming;
+    let win = rows.iter().position(|row| row.kind == RowKind::Win).filter(|_| is_harmless_cost);
+    Some(win.unwrap_or(latest))
+}

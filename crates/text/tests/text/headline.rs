@@ -9,7 +9,9 @@ use conclave_engine::sim::{
     Fault, FencingMode, Initiator, Job, MILLISECOND, ProcessId, SECOND, SettingScope, ShortText, Simulation, Target,
     Value,
 };
+use conclave_test_support::scenario_run::open_document;
 use conclave_text::Words;
+use conclave_text::failover::telling_row;
 use conclave_text::headline::{Headline, Severity, cluster_notes, describe_cuts, headline};
 
 fn raft(nodes: u8) -> Box<dyn Simulation> {
@@ -355,4 +357,34 @@ fn cut_links_are_counted_without_a_store_that_is_not_drawn() {
     sim.inject(Initiator::User, &Fault::Isolate(Target::Process(leader)));
     sim.run_until(sim.now() + SECOND);
     assert_eq!(describe_cuts(sim.as_ref()).unwrap(), "4 links are cut.");
+}
+
+#[test]
+fn the_status_of_writes_appears_only_when_it_is_news() {
+    let mut sim = raft(5);
+    let status_after = |sim: &mut dyn Simulation, wait| {
+        sim.run_until(sim.now() + wait);
+        raft_headline(sim).writes.map(|status| status.text).unwrap_or_default()
+    };
+    wait_for_leader(sim.as_mut());
+    assert_eq!(status_after(sim.as_mut(), 0), "", "the first election");
+    sim.inject(Initiator::User, &Fault::Crash(Target::Leader));
+    assert!(status_after(sim.as_mut(), 0).starts_with("Writes are blocked"));
+    wait_for_leader(sim.as_mut());
+    assert!(status_after(sim.as_mut(), 0).ends_with("reaches 4 of 5 voters and needs 3."), "just resumed");
+    assert_eq!(status_after(sim.as_mut(), 2 * SECOND), "");
+    sim.inject(Initiator::User, &Fault::Crash(Target::Follower));
+    assert!(status_after(sim.as_mut(), 5 * SECOND).ends_with("reaches 3 of 5 voters and needs 3."), "no margin");
+}
+
+#[test]
+fn the_reason_for_a_win_outranks_its_cost_but_not_an_alarm() {
+    let telling_title = |action: &str| {
+        let mut player = open_document(&format!("{{algorithm: bully, nodes: 5, script: [{{at: 2s, {action}: N5}}]}}"));
+        player.advance(5 * SECOND);
+        let rows = headline(&Words::for_algorithm("bully"), player.sim()).account.expect("an account").rows;
+        rows[telling_row(&rows).expect("a row")].title.clone()
+    };
+    assert_eq!(telling_title("crash"), "N4 won");
+    assert_eq!(telling_title("isolate"), "More than one leader can write");
 }

@@ -106,10 +106,15 @@ pub fn PlayPage(
         controls.set(loading.await.ok());
     });
     frame_loop::start(session, "stage");
+    // The board also opens by itself if it has room, which must not change that room in turn.
+    let is_about_board = move || {
+        let is_wanted = session.setup().with(|it| it.scenario.is_about_logs() || it.scenario.is_single_decree());
+        overlays.panels.board_choice.get().unwrap_or(is_wanted)
+    };
     // The first screen has as few controls as possible.
     let defines_terms = move || !is_default_route || session.with_sim(|sim| !sim.history().actions.is_empty());
     view! {
-        <div class="frame play" class:projecting=move || preferences.presentation.get()>
+        <div class="frame play" class:about-board=is_about_board class:projecting=move || preferences.presentation.get()>
             <SiteHeader session shares_run=true has_coding_task>{region(Region::Algorithm)}</SiteHeader>
             {region(Region::Alerts)}
             {region(Region::Editor)}

@@ -167,13 +167,14 @@ impl<'a> Facts<'a> {
         &self.kernel.facts.write_outages.list
     }
 
-    /// Whether a write outage ended recently: within its own length, or else a second. The wait for the first leader
-    /// doesn't count.
+    /// Whether a write outage ended recently: after the latest action, and within its own length or a second. The wait
+    /// for the first leader doesn't count.
     pub fn have_writes_just_resumed(self) -> bool {
         let Some(Period { from, until: Some(until) }) = self.write_outages().last().map(|it| it.period) else {
             return false;
         };
-        from > 0 && self.sim.now() - until <= (until - from).max(SECOND)
+        let is_latest = self.sim.history().actions.last().is_none_or(|action| action.at <= until);
+        from > 0 && is_latest && self.sim.now() - until <= (until - from).max(SECOND)
     }
 
     /// The write outages that share some time with the span from `from` to `until`, or begin at its end.
