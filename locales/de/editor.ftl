@@ -21,8 +21,8 @@ code-restarted = Der Lauf wurde mit diesem Code neu gestartet.
 code-not-saved = Dieser Browser kann deinen Entwurf nicht speichern. Lade ihn herunter, bevor du die Seite verlässt.
 code-other-versions =
     { $count ->
-        [one] Es gibt eine weitere Version dieses Codes aus einem anderen Tab oder einem Import.
-       *[other] Es gibt { $count } weitere Versionen dieses Codes aus anderen Tabs oder Importen.
+        [one] Es gibt eine weitere Version dieses Codes aus einer früheren Bearbeitung, einem anderen Tab oder einem Import.
+       *[other] Es gibt { $count } weitere Versionen dieses Codes aus früheren Bearbeitungen, anderen Tabs oder Importen.
     }
 code-switch-version = Version wechseln
 code-discard-version = Angezeigte Version verwerfen

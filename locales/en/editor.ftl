@@ -21,8 +21,8 @@ code-restarted = Restarted the run with this code.
 code-not-saved = This browser can't save your draft. Download it before you leave the page.
 code-other-versions =
     { $count ->
-        [one] There is another version of this code, from another tab or an import.
-       *[other] There are { $count } other versions of this code, from other tabs or imports.
+        [one] There is another version of this code, from an earlier edit, another tab or an import.
+       *[other] There are { $count } other versions of this code, from earlier edits, other tabs or imports.
     }
 code-switch-version = Switch version
 code-discard-version = Discard the version shown

@@ -1,6 +1,7 @@
 // The Figure tab of the Share dialog. The logic behind it and the gallery's captions are tested natively.
 import yaml from "js-yaml";
 import { marked } from "marked";
+import { TextEditor } from "./pages/files.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { FigureTab, ShareDialog } from "./pages/share.mjs";
 import { appStarted, openApp } from "./support/app.mjs";
@@ -94,4 +95,18 @@ test("the gallery loads on demand, and Back restores the run that an example rep
   await expect(share.root).toBeHidden();
   await share.open("Figure");
   await expect(figure.captions).toHaveValue("My own caption");
+});
+
+test("the tab leaves Play where it is after the run has passed the figure's end", async ({ page }) => {
+  const [share, play, editor] = [new ShareDialog(page), new PlayPage(page), new TextEditor(page)];
+  await openApp(page, "#/play/raft?t=3s");
+  await editor.open();
+  await editor.field.fill("algorithm: raft\nuntil: 1s\n");
+  await editor.apply.click();
+  await expect(editor.status).toContainText("Changes applied");
+  await editor.close();
+  await share.open("Figure");
+  await expect(share.root).toContainText("New caption at 1,000 ms");
+  await share.close();
+  expect(await play.time()).toBe(3000);
 });

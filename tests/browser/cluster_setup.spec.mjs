@@ -67,6 +67,23 @@ test("advanced settings can apply to the first election", async ({ page }) => {
   await expectTitleAt(play, 190, "N2 is the leader in term 1");
 });
 
+test("an advanced setting at 0 ms survives a reload, and keeps later actions", async ({ page }) => {
+  const play = new PlayPage(page);
+  const heartbeat = page.getByRole("textbox", { name: "Heartbeat interval" });
+  await play.open("#/play/raft?t=1s");
+  await play.crashNode(2);
+  await play.seek(0);
+  await play.press("u");
+  await heartbeat.fill("41ms");
+  await play.press("Enter", "Escape");
+  await play.reload();
+  await play.press("u");
+  await expect(heartbeat).toHaveValue(/^41/);
+  await play.press("Escape");
+  await play.seek(1000);
+  await play.expectLastAction(/crashed/);
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 375, height: 812 }, hasTouch: true });
 

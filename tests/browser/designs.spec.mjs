@@ -165,3 +165,22 @@ test("a live embed loads the app that its link has", async ({ page }) => {
   await page.goto("#/embed/raft?s=1.DwIBAAADAUABAMCEPQAAAAGCBgEAAaCNBgDAjbcBAAAAAAA.hk1LE");
   await expect(page.getByText("What the app saw")).toBeVisible();
 });
+
+test("a fault on the Watch screen survives a reload and Back, also in another option's run", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openApp(page, DATABASE);
+  const [design, play] = [new DesignPage(page), new PlayPage(page)];
+  await design.advance.click();
+  await design.options.first().click();
+  await design.results.last().click();
+  await play.crashNode(2);
+  const restart = page.getByRole("button", { name: /^Restart / });
+  await expect(restart).toBeVisible();
+  await play.reload();
+  await expect(restart).toBeVisible();
+  await expect(design.results.last()).toHaveAttribute("aria-pressed", "true");
+  await design.advance.click();
+  await expect(design.screen).toHaveText("Say it");
+  await page.goBack();
+  await expect(restart).toBeVisible();
+});

@@ -174,3 +174,11 @@ test("an exercise that was made step by step gives students the step list", asyn
   await expect(exercise.verdictTitle).toHaveText("Solved");
   await expect(steps.list).toBeVisible();
 });
+
+test("an opened hint stays open after a reload", async ({ page }) => {
+  const exercise = await openExercises(page, "#/learn/exercises/time-outs");
+  await exercise.main.getByText("Hint 2").click();
+  await expect.poll(() => page.evaluate(() => history.state)).toContain("hint 2");
+  await reload(page);
+  await expect(exercise.main.locator("details[open] summary")).toHaveText("Hint 2");
+});

@@ -167,3 +167,22 @@ test("Back closes an open dialog", async ({ page }) => {
   await page.goBack();
   await expect(play.openDialog).toHaveCount(0);
 });
+
+test("a fault in a practice question survives a reload with its answer, but not the next question", async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openApp(page, "#/learn/practice");
+  const [practice, play] = [new PracticePage(page), new PlayPage(page)];
+  await practice.choices.first().click();
+  await expect(practice.feedback).toBeVisible();
+  await play.press("2", "i");
+  await expect(practice.actionBar).toBeVisible();
+  const headline = await practice.headline.textContent();
+  await play.reload();
+  await expect(practice.actionBar).toBeVisible();
+  await expect(practice.headline).toHaveText(headline);
+  await expect(practice.feedback).toBeVisible();
+  await practice.nextQuestion.click();
+  await expect(practice.actionBar).toBeHidden();
+});

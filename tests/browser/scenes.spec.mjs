@@ -136,3 +136,16 @@ test("the scenes that an offline file starts on are listed, and can be opened an
   await scenes.link("Break it").click();
   await expect(scenes.stepTitle).toHaveText("Break it");
 });
+
+test("a fault in a presented scene survives a reload and Back", async ({ page }) => {
+  const [scenes, play] = [await openSavedScenes(page, "/2"), new PlayPage(page)];
+  await expect(scenes.stepTitle).toHaveText("Break it");
+  await play.crashNode(2);
+  const restart = page.getByRole("button", { name: "Restart N2" });
+  await play.reload();
+  await expect(restart).toBeVisible();
+  await play.press("PageUp");
+  await expect(scenes.stepTitle).toHaveText("Cut off");
+  await page.goBack();
+  await expect(restart).toBeVisible();
+});

@@ -1,8 +1,10 @@
 // "Edit as text": the run as a scenario file that is validated while the user types.
 import { FilesDialog, TextEditor, fitsWidth } from "./pages/files.mjs";
 import { PlayPage } from "./pages/play.mjs";
+import { ShareDialog } from "./pages/share.mjs";
 import { openApp } from "./support/app.mjs";
 import { download, paste } from "./support/files.mjs";
+import { asksBeforeLeaving } from "./support/navigation.mjs";
 import { checkScreens, showOn } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -85,6 +87,7 @@ test("a draft survives a reload and an import, and the imported file comes back 
   await editor.open();
   await editor.field.fill(draft);
   await play.reload();
+  expect(await asksBeforeLeaving(page), "closing the tab would lose the draft").toBe(true);
   await files.open();
   await expect(files.root).toContainText("This export leaves out your draft");
   await files.close();
@@ -105,6 +108,28 @@ test("a draft survives a reload and an import, and the imported file comes back 
   await editor.open();
   await editor.earlierDraft.click();
   await expect(editor.field).toHaveValue(draft);
+});
+
+test("the editor, Export and Figure say when an action has replaced first_leader", async ({ page }) => {
+  const [play, editor, files] = [new PlayPage(page), new TextEditor(page), new FilesDialog(page)];
+  const share = new ShareDialog(page);
+  const notice = 'keeps the old field as "x-first_leader"';
+  await editor.open();
+  await editor.field.fill("algorithm: raft\nfirst_leader: 2\n");
+  await editor.apply.click();
+  await expect(editor.status).toContainText("Changes applied");
+  await expect(editor.root).not.toContainText(notice);
+  expect(await asksBeforeLeaving(page), "the draft is applied").toBe(false);
+  await editor.close();
+  await play.seek(0);
+  await play.crashNode(2);
+  for (const dialog of [editor, files]) {
+    await dialog.open();
+    await expect(dialog.root).toContainText(notice);
+    await dialog.close();
+  }
+  await share.open("Figure");
+  await expect(share.root).toContainText(notice);
 });
 
 test("a pasted scenario is imported, or opens in the editor if it has errors", async ({ page }) => {

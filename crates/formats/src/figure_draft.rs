@@ -1,7 +1,7 @@
 //! Turns a run from the web app into a figure, and edits its captions.
 
 use crate::document::scenario::writer::file_to_json;
-use crate::document::{Source, scenario_text};
+use crate::document::{ScenarioText, Source, scenario_text};
 use crate::syntax::to_yaml;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{CaptionTrack, Recording, SeekTarget, UserAction, last_action_time};
@@ -115,8 +115,8 @@ pub fn remove_caption(scenario: &mut Scenario, index: usize, times: &[Option<Mic
 }
 
 /// The figure as the text of a scenario file. If it was made from the file `source`, it keeps that file's wording.
-pub fn figure_text(figure: &Recording, source: Option<&Source>) -> String {
-    source.map_or_else(|| to_yaml(&file_to_json(figure)), |source| scenario_text(figure, source))
+pub fn figure_text(figure: &Recording, source: Option<&Source>) -> ScenarioText {
+    source.map_or_else(|| to_yaml(&file_to_json(figure)).into(), |source| scenario_text(figure, source))
 }
 
 /// A Markdown code block for the text of a scenario file.

@@ -3,9 +3,6 @@
 use conclave_engine::playback::Recording;
 use conclave_formats::document::{format_scenario_yaml, parse_scenario};
 
-/// The oldest draft is dropped beyond this number.
-pub const MAX_DRAFTS: usize = 50;
-
 /// The `run` of a draft that the editor shows only on request.
 const SET_ASIDE: &str = "";
 
@@ -41,6 +38,11 @@ impl ScenarioDrafts {
     /// Whether there is a draft that differs from the text in the editor.
     pub fn has_other_than(&self, shown: &str) -> bool {
         self.0.iter().any(|draft| draft.text != shown)
+    }
+
+    /// Whether there is a draft that the user has neither applied nor discarded.
+    pub fn has_pending(&self) -> bool {
+        self.0.iter().any(|draft| draft.run != SET_ASIDE)
     }
 
     /// Replaces the draft of `run`. `None` means that the editor shows the run's own text.
@@ -80,7 +82,6 @@ impl ScenarioDrafts {
     fn push(&mut self, draft: Draft) {
         self.0.retain(|other| other.run != SET_ASIDE || other.text != draft.text);
         self.0.push(draft);
-        self.0.drain(..self.0.len().saturating_sub(MAX_DRAFTS));
     }
 
     fn position(&self, run: &Recording) -> Option<usize> {

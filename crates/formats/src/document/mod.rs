@@ -52,7 +52,7 @@ pub use schema::{ExerciseDocument, is_default};
 pub use search_goal::{SearchGoalError, parse_search_faults, parse_search_goal, why_unreachable};
 pub use setting_values::parse_range_leniently;
 pub use setting_values::setting_to_json;
-pub use source::{Source, is_json, scenario_text};
+pub use source::{Rewrite, ScenarioText, Source, is_json, scenario_text};
 pub use story_warnings::{ShownCaption, StoryPlanner, StorySchedule};
 pub use units::{DurationValue, duration_to_string, parse_duration, parse_probability, probability_to_string};
 pub use value_error::ValueError;

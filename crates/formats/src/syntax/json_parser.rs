@@ -9,6 +9,7 @@ use jsonc_parser::errors::{ParseError, ParseErrorKind};
 use jsonc_parser::tokens::Token;
 use jsonc_parser::{CollectOptions, ParseOptions, ParseStringErrorKind, Scanner, ScannerOptions, ast, parse_to_ast};
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 const PARSE_OPTIONS: ParseOptions = ParseOptions {
     allow_comments: true,
@@ -20,6 +21,15 @@ const PARSE_OPTIONS: ParseOptions = ParseOptions {
     allow_unary_plus_numbers: false,
     allow_bare_decimal_point_numbers: false,
     allow_non_finite_numbers: false,
+    allow_extended_string_escapes: false,
+};
+
+const SCANNER_OPTIONS: ScannerOptions = ScannerOptions {
+    allow_single_quoted_strings: true,
+    allow_hexadecimal_numbers: true,
+    allow_unary_plus_numbers: true,
+    allow_bare_decimal_point_numbers: true,
+    allow_non_finite_numbers: true,
     allow_extended_string_escapes: false,
 };
 
@@ -40,6 +50,19 @@ pub fn parse(text: &str) -> Result<Json, JsonFailure> {
         None => Err(SyntaxError::new(1, t!("error-input-empty"))),
     };
     json.map_err(|error| JsonFailure { error, may_be_yaml: false, is_at_word: false })
+}
+
+/// The byte range of each comment. `None` if the text isn't JSON.
+pub fn comments(text: &str) -> Option<Vec<Range<usize>>> {
+    parse(text).ok()?;
+    let mut scanner = Scanner::new(text, &SCANNER_OPTIONS);
+    let mut comments = Vec::new();
+    while let Some(token) = scanner.scan().ok()? {
+        if matches!(token, Token::CommentLine(_) | Token::CommentBlock(_)) {
+            comments.push(scanner.token_start()..scanner.token_end());
+        }
+    }
+    Some(comments)
 }
 
 /// Converts the AST to a `Json` tree with line numbers. Offsets must be visited in increasing order.
@@ -148,15 +171,7 @@ fn explain_error(text: &str, error: &ParseError) -> JsonFailure {
 /// The byte offset of a string literal that spans lines, searching up to byte `until`. Such a string usually means a
 /// missing quote, which the parser notices only later.
 fn find_multiline_string(text: &str, until: usize) -> Option<usize> {
-    let options = ScannerOptions {
-        allow_single_quoted_strings: true,
-        allow_hexadecimal_numbers: true,
-        allow_unary_plus_numbers: true,
-        allow_bare_decimal_point_numbers: true,
-        allow_non_finite_numbers: true,
-        allow_extended_string_escapes: false,
-    };
-    let mut scanner = Scanner::new(text, &options);
+    let mut scanner = Scanner::new(text, &SCANNER_OPTIONS);
     while let Ok(Some(token)) = scanner.scan() {
         let (start, end) = (scanner.token_start(), scanner.token_end());
         if start > until {

@@ -1,6 +1,7 @@
 //! Text decoding, URL tokenizing, and JSON and YAML parsing and writing. JSON and YAML parse into the same tree, with
 //! line numbers.
 
+mod comments;
 mod json_compact;
 mod json_conversions;
 mod json_parser;
@@ -14,6 +15,7 @@ mod yaml_parser;
 mod yaml_scalar;
 mod yaml_writer;
 
+pub(crate) use comments::keep_comments;
 pub use json_compact::OrderedMap;
 pub use json_compact::{RawNumber, append_json_line, to_json_line};
 pub(crate) use pasted_text::{extract_fenced_block, unwrap_pasted_text};

@@ -30,7 +30,8 @@ pub fn update_text(text: &str, before: &Json, after: &Json) -> Option<String> {
         }
     }
     updated += &fields.tail();
-    updated.extend(after.iter().filter(|new| new.line == 0).map(format_top_level_field));
+    let added = after.iter().filter(|new| before.iter().all(|old| old.name != new.name));
+    updated.extend(added.map(format_top_level_field));
     Some(updated)
 }
 

@@ -32,7 +32,7 @@ fn a_true_caption_at_a_rounded_moment_gets_no_warning() {
             let mut run = parse(&faults);
             run.scenario.add_caption_at(5 * SECOND, "{leader} crashes.");
             run.scenario.add_caption_at(at, "{leader} wins.");
-            let text = figure_text(&finish(&run), None);
+            let text = figure_text(&finish(&run), None).text;
             assert_eq!(warnings(&text), [""; 0], "{text}");
         }
     }
@@ -50,7 +50,7 @@ interventions:
   - {{ at: 1500ms, restart: A }}"
     ));
     let figure = finish(&run);
-    let text = figure_text(&figure, None);
+    let text = figure_text(&figure, None).text;
     let script = "script:
   - { at: 300ms, caption: Before }
   - { after: 300ms, caption: Later }
@@ -70,7 +70,7 @@ fn a_time_stays_exact_if_rounding_would_change_the_story() {
     player.advance(300 * MILLISECOND);
     let elected_at = player.sim().facts().tenures()[0].from;
     let run = parse(&format!("{CLUSTER}interventions: [{{ at: {}us, crash: A }}]", elected_at - 1));
-    let text = figure_text(&finish(&run), None);
+    let text = figure_text(&finish(&run), None).text;
     assert!(text.contains(&format!("script:\n  - {{ at: {}us, crash: A }}", elected_at - 1)), "{text}");
 }
 

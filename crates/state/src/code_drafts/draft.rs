@@ -148,6 +148,14 @@ impl Draft {
         self.save(storage);
     }
 
+    /// Like `set_text`, but keeps the user's current text as another version.
+    pub fn replace_text(&mut self, storage: &impl Storage, text: String) {
+        if self.is_edited() && self.text != text {
+            versions::add(storage, &self.key, &self.text);
+        }
+        self.set_text(storage, text);
+    }
+
     /// Replaces this draft with `other`. Returns whether that is a different draft.
     pub fn switch_to(&mut self, other: Draft) -> bool {
         if self.key == other.key {

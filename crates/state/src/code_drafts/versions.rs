@@ -1,5 +1,5 @@
-//! Other versions of a draft, which wait until the user switches to them. They come from imports, and from edits in
-//! another tab that would otherwise have been overwritten.
+//! Other versions of a draft, which wait until the user switches to them. They come from imports, from Reset, and
+//! from edits in another tab that would otherwise have been overwritten.
 
 use crate::work_storage::{Slot, Storage};
 

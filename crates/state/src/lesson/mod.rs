@@ -1,5 +1,6 @@
 //! Drives playback through a walkthrough: pauses at each stop, plays on to the next, and lets the user take over.
 
+mod free_play;
 mod motion;
 mod questions;
 mod scenes;
@@ -16,6 +17,7 @@ use conclave_render::story::default_speed;
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::t;
 
+pub use free_play::SavedRun;
 pub use motion::Motion;
 
 /// Whether the lesson or the user controls playback. The CSS and browser tests match these names in `data-mode`.
@@ -60,8 +62,8 @@ pub struct LessonState {
     answer: Option<usize>,
     motion: Option<Motion>,
     lead_in_ms: Option<u32>,
-    /// The number of user actions that the run had when it was opened.
-    initial_action_count: usize,
+    /// The run as it was opened, before the user changed it.
+    opened: Option<Recording>,
 }
 
 impl LessonState {
@@ -95,7 +97,7 @@ impl LessonState {
 
     /// Whether the user has added or undone actions since the run was opened.
     fn is_modified(&self, run: &OpenRun) -> bool {
-        run.action_count() != self.initial_action_count
+        run.action_count() != self.opened.as_ref().map_or(0, |opened| opened.actions.len())
     }
 
     /// The current step's title and caption, unless the run has moved on from there.
@@ -140,7 +142,7 @@ impl LessonState {
         let recording = self.recording(step).ok_or(StartError::NoRun)?;
         let at = seek_target(self.stop(step).ok_or(StartError::NoSuchStep)?);
         run.open_recording(recording, at).map_err(StartError::Scenario)?;
-        self.initial_action_count = run.action_count();
+        self.opened = Some(run.recording().clone());
         self.enter(run, step);
         self.arrive(run);
         Ok(())
@@ -155,7 +157,7 @@ impl LessonState {
     /// Opens a recording that has no walkthrough, paused at `at`.
     pub fn open_paused(&mut self, run: &mut OpenRun, recording: Recording, at: SeekTarget) {
         if run.open_recording(recording, at).is_ok() {
-            self.initial_action_count = run.action_count();
+            self.opened = Some(run.recording().clone());
             self.begin(None);
             self.mode = LessonMode::Held;
         }

@@ -44,7 +44,7 @@ impl LessonState {
 
     pub(super) fn open_scene(&mut self, run: &mut OpenRun, step: usize, scene: &Scene) -> Result<(), StartError> {
         let warnings = run.open_link(&scene.link, 0, None).map_err(StartError::Scenario)?;
-        self.initial_action_count = run.action_count();
+        self.opened = Some(run.recording().clone());
         self.begin((!scene.is_interactive).then(|| self.motion_into(run, step, scene)));
         self.step = step;
         self.mode = if scene.is_interactive { LessonMode::Free } else { LessonMode::Held };

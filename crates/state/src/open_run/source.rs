@@ -3,7 +3,7 @@
 use super::OpenRun;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::{Scenario, ScenarioError};
-use conclave_formats::document::{Source, format_scenario_json, format_scenario_yaml, scenario_text};
+use conclave_formats::document::{ScenarioText, Source, format_scenario_json, format_scenario_yaml, scenario_text};
 use conclave_text::t;
 
 impl OpenRun {
@@ -35,16 +35,16 @@ impl OpenRun {
     }
 
     /// The run as a scenario file to edit: the user's own with the changes made since, or else generated YAML.
-    pub fn text(&self) -> String {
-        self.updated_source().unwrap_or_else(|| format_scenario_yaml(self.recording()))
+    pub fn file(&self) -> ScenarioText {
+        self.updated_source().unwrap_or_else(|| format_scenario_yaml(self.recording()).into())
     }
 
-    /// Like `text`, but a generated file is in JSON.
-    pub fn exported_text(&self) -> String {
-        self.updated_source().unwrap_or_else(|| format_scenario_json(self.recording()))
+    /// Like `file`, but a generated file is in JSON.
+    pub fn exported_file(&self) -> ScenarioText {
+        self.updated_source().unwrap_or_else(|| format_scenario_json(self.recording()).into())
     }
 
-    fn updated_source(&self) -> Option<String> {
+    fn updated_source(&self) -> Option<ScenarioText> {
         Some(scenario_text(self.recording(), self.source()?))
     }
 }

@@ -34,8 +34,4 @@ impl Work for Answer {
     fn is_same_version(&self, other: &Answer) -> bool {
         self.run == other.run
     }
-
-    fn is_finished(&self) -> bool {
-        self.is_solved
-    }
 }

@@ -10,7 +10,7 @@ mod versions;
 
 pub use answer::Answer;
 pub use new_exercise::{ExerciseForm, NewExercise};
-pub use versions::{MAX_VERSIONS, TabVersion, Versions, Work};
+pub use versions::{TabVersion, Versions, Work};
 
 use conclave_engine::playback::Recording;
 use conclave_formats::link::ShareLink;

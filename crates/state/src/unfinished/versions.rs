@@ -3,17 +3,10 @@
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// A longer list drops its oldest version that isn't finished.
-pub const MAX_VERSIONS: usize = 50;
-
 pub trait Work: Clone + PartialEq + Serialize + DeserializeOwned {
     /// Whether the two differ only in what the user wouldn't miss, such as the playback position.
     fn is_same_version(&self, other: &Self) -> bool {
         self == other
-    }
-
-    fn is_finished(&self) -> bool {
-        false
     }
 }
 
@@ -56,10 +49,6 @@ impl<T: Work> Versions<T> {
 
     fn push(&mut self, work: T) {
         self.remove(&work);
-        if self.list.len() >= MAX_VERSIONS {
-            let oldest = self.list.iter().position(|other| !other.is_finished());
-            self.list.remove(oldest.unwrap_or(0));
-        }
         self.list.push(work);
     }
 }

@@ -186,3 +186,28 @@ fn an_interactive_scene_keeps_its_caption_until_the_user_acts() {
     lesson.previous(&mut run);
     assert_held_at(&lesson, &run, 0);
 }
+
+#[test]
+fn saved_faults_return_only_to_the_run_that_they_were_injected_into() {
+    let open = |faults: &[u8]| {
+        let mut source = raft();
+        faults.iter().for_each(|&node| source.apply_action(crash(node)));
+        let mut lesson = LessonState::default();
+        let mut run = raft();
+        lesson.open_directed(&mut run, source.recording().clone(), SeekTarget::At(2 * SECOND));
+        (lesson, run)
+    };
+    let (lesson, mut run) = open(&[1]);
+    assert_eq!(lesson.saved_run(&run), None);
+    run.apply_action(crash(2));
+    let saved = lesson.saved_run(&run).unwrap();
+
+    let (mut same, mut resumed) = open(&[1]);
+    same.resume(&mut resumed, &saved);
+    assert_eq!((same.mode(), resumed.recording(), resumed.now()), (LessonMode::Free, run.recording(), run.now()));
+    assert!(same.is_origin_of(&same.saved_run(&resumed).unwrap()), "a second reload");
+
+    let (mut other, mut untouched) = open(&[3]);
+    other.resume(&mut untouched, &saved);
+    assert_eq!((other.mode(), other.saved_run(&untouched)), (LessonMode::Running, None));
+}

@@ -76,3 +76,16 @@ fn reverting_the_text_ends_the_draft() {
     drafts.set(&run(1), None);
     assert_eq!(drafts.serialize(), None);
 }
+
+#[test]
+fn no_discarded_draft_is_dropped_or_pending() {
+    let run = run(1);
+    let mut drafts = ScenarioDrafts::default();
+    for number in 0..120 {
+        drafts.set(&run, Some(format!("draft {number}")));
+        assert!(drafts.has_pending());
+        drafts.set_aside(&run);
+        assert!(!drafts.has_pending());
+    }
+    assert_eq!(drafts.serialize().unwrap().matches("draft ").count(), 120);
+}

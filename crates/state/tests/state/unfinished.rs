@@ -4,18 +4,13 @@ use crate::open_run::{crash, raft};
 use conclave_engine::sim::{Pcg, SECOND};
 use conclave_learn::exercise::{Exercise, Progress};
 use conclave_state::talk_clock::TalkClock;
-use conclave_state::unfinished::{Answer, ExerciseForm, MAX_VERSIONS, TabVersion, Versions, Work};
+use conclave_state::unfinished::{Answer, ExerciseForm, TabVersion, Versions, Work};
 use serde::{Deserialize, Serialize};
 
-/// Work that is finished if it is 0.
 #[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
 struct Edit(u64);
 
-impl Work for Edit {
-    fn is_finished(&self) -> bool {
-        self.0 == 0
-    }
-}
+impl Work for Edit {}
 
 fn save<T: Work>(tab: &mut TabVersion<T>, stored: &mut String, work: Option<T>) {
     let mut versions = Versions::parse([stored.clone()]);
@@ -73,13 +68,12 @@ fn a_version_is_replaced_only_by_the_next_edit_in_its_own_tab() {
 }
 
 #[test]
-fn a_full_list_keeps_finished_work_and_unreadable_lines() {
+fn a_long_list_keeps_every_version_and_unreadable_lines() {
     let mut stored = "{from a newer release".to_owned();
-    for number in 0..2 * MAX_VERSIONS as u64 {
+    for number in 0..120 {
         save(&mut open(None, &stored), &mut stored, Some(Edit(number)));
     }
-    assert_eq!(listed(&stored).len(), MAX_VERSIONS);
-    assert!(listed(&stored).contains(&Edit(0)));
+    assert_eq!(listed(&stored), (0..120).rev().map(Edit).collect::<Vec<_>>());
     assert!(stored.starts_with("{from a newer release\n"));
 }
 

@@ -32,7 +32,7 @@ pub fn protect(key: &str) {
 }
 
 /// Protects work that survives a reload, but not the closing of the tab.
-pub(super) fn protect_across_reloads(key: &str) {
+pub fn protect_across_reloads(key: &str) {
     protect(key);
     Area::Session.set(&marker(key), "");
 }

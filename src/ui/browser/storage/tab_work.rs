@@ -6,6 +6,7 @@ use super::{Area, leave_guard, storage_key};
 use leptos::prelude::*;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::str::FromStr;
 
 /// Starts the keys of the deferred state of history entries. The entry's fragment follows it.
 pub const DEFERRED_KEY_PREFIX: &str = storage_key!("left");
@@ -45,20 +46,17 @@ pub fn keep_in_memory(key: &str, value: &str) {
     leave_guard::protect(key);
 }
 
-/// The text of a form field, which is kept under `key` whenever it differs from `default`.
-pub fn field(key: String, default: &str) -> RwSignal<String> {
-    let default = default.to_owned();
-    let text = RwSignal::new(read(&key).unwrap_or_else(|| default.clone()));
-    Effect::new(move |_| text.with(|text| write(&key, (*text != default).then_some(text))));
-    text
+/// A value that is kept under `key` whenever it differs from `default`.
+pub fn value<T>(key: String, default: T) -> RwSignal<T>
+where
+    T: FromStr + ToString + PartialEq + Clone + Send + Sync + 'static,
+{
+    let value = RwSignal::new(read(&key).and_then(|text| text.parse().ok()).unwrap_or_else(|| default.clone()));
+    Effect::new(move |_| value.with(|value| write(&key, (*value != default).then(|| value.to_string()).as_deref())));
+    value
 }
 
-/// Like `field`, for a checkbox.
-pub fn checkbox(key: String, default: bool) -> RwSignal<bool> {
-    let is_checked = RwSignal::new(read(&key).and_then(|text| text.parse().ok()).unwrap_or(default));
-    Effect::new(move |_| {
-        let choice = Some(is_checked.get()).filter(|&choice| choice != default);
-        write(&key, choice.map(|choice| choice.to_string()).as_deref());
-    });
-    is_checked
+/// The text of a form field, as a `value`.
+pub fn field(key: String, default: &str) -> RwSignal<String> {
+    value(key, default.to_owned())
 }

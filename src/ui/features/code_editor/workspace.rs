@@ -185,7 +185,7 @@ impl CodeWorkspace {
         self.show_draft(Draft::free(&DraftStorage));
         // The editor must show the old text first, so that its undo history has it.
         on_next_frame(move || {
-            self.set_text(text);
+            self.replace_text(text);
             self.run_in_background();
             self.session.show_notice(t!("code-replaced").into());
         });
@@ -204,6 +204,12 @@ impl CodeWorkspace {
         self.draft.update(|draft| draft.set_text(&DraftStorage, text));
     }
 
+    /// Like `set_text`, but the current text outlasts the undo history as another version.
+    fn replace_text(self, text: String) {
+        self.clear_marks();
+        self.draft.update(|draft| draft.replace_text(&DraftStorage, text));
+    }
+
     /// Shows the draft's next other version, and keeps the current text as one.
     pub fn switch_version(self) {
         self.clear_marks();
@@ -218,7 +224,7 @@ impl CodeWorkspace {
     }
 
     pub fn reset_to_starter(self) {
-        self.set_text(self.draft.with_untracked(|draft| draft.starter().to_owned()));
+        self.replace_text(self.draft.with_untracked(|draft| draft.starter().to_owned()));
     }
 
     /// Marks these lines, which start at 1, and scrolls to the first unless the user is reading or typing. The next

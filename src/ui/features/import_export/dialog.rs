@@ -7,6 +7,7 @@ use super::importer::Importer;
 use super::run_list::RunList;
 use crate::ui::widgets::dialog::Dialog;
 use conclave_formats::link::LONG_LINK_CHARS;
+use conclave_state::open_run::OpenRun;
 use conclave_text::messages::import_export;
 use conclave_text::t;
 use leptos::html;
@@ -46,6 +47,10 @@ fn FilesDialogBody(importer: Importer) -> impl IntoView {
     };
     alerts.file_dialog.set(Vec::new());
     let has_draft = untrack(|| drafts::with(|drafts| drafts.of(&session.recording()).is_some()));
+    let rewrites = move || {
+        importer.imported.track();
+        session.with_run(OpenRun::exported_file).notice()
+    };
     let error_text = move || alerts.file_dialog.with(|lines| lines.join("\n"));
     view! {
         <section>
@@ -57,6 +62,7 @@ fn FilesDialogBody(importer: Importer) -> impl IntoView {
                 <button class="btn" data-act="AsText" on:click=open_editor>{t!("menu-edit-as-text")}</button>
             </div>
             {has_draft.then(|| view! { <p class="hint wrong" data-what="draft">{t!("files-draft-left-out")}</p> })}
+            {move || rewrites().map(|notice| view! { <p class="hint" data-what="rewrites">{notice}</p> })}
             <p class="hint">{t!("files-hint")}</p>
             <p class="hint">{import_export::link_length(session.link().encode().len(), LONG_LINK_CHARS)}</p>
             <p class="file-wrong" role="alert">{error_text}</p>

@@ -1,11 +1,13 @@
-//! Keeps the text editor's drafts while its dialog is closed, and across a reload.
+//! Keeps the text editor's drafts while its dialog is closed, and across a reload. They end with the tab, so it asks
+//! before it closes with a draft that is neither applied nor discarded.
 
-use crate::ui::browser::storage::{storage_key, tab_work};
+use crate::ui::browser::storage::{leave_guard, storage_key, tab_work};
 use conclave_state::scenario_drafts::ScenarioDrafts;
 use leptos::prelude::*;
 
 /// The drafts belong to the tab's runs, so they are in session storage.
 const STORAGE_KEY: &str = storage_key!("unapplied-text");
+const GUARD_KEY: &str = storage_key!("pending-text");
 
 thread_local! {
     static DRAFTS: ArcRwSignal<ScenarioDrafts> =
@@ -21,4 +23,9 @@ pub fn update(change: impl FnOnce(&mut ScenarioDrafts)) {
     let drafts = DRAFTS.with(ArcRwSignal::clone);
     drafts.update(change);
     tab_work::write(STORAGE_KEY, drafts.with_untracked(ScenarioDrafts::serialize).as_deref());
+    if drafts.with_untracked(ScenarioDrafts::has_pending) {
+        leave_guard::protect_across_reloads(GUARD_KEY);
+    } else {
+        leave_guard::release(GUARD_KEY);
+    }
 }

@@ -48,10 +48,13 @@ fn Editor(importer: Importer) -> impl IntoView {
     let status = RwSignal::new(String::new());
     let run_text = RwSignal::new(String::new());
     let text = RwSignal::new(String::new());
+    let rewrites = RwSignal::new(None);
     let show_run = move || {
         status.set(String::new());
+        let file = session.with_run(OpenRun::file);
+        rewrites.set(file.notice());
         // A text area has no carriage returns.
-        run_text.set(session.with_run(OpenRun::text).replace("\r\n", "\n"));
+        run_text.set(file.text.replace("\r\n", "\n"));
         let draft = untrack(|| drafts::with(|drafts| drafts.of(&session.recording()).map(String::from)));
         text.set_if_changed(draft.unwrap_or_else(|| run_text.get_untracked()));
     };
@@ -181,7 +184,7 @@ fn Editor(importer: Importer) -> impl IntoView {
         input.set_value("");
     };
     let export = move |_| {
-        let file = if is_draft.get_untracked() { text.get_untracked() } else { session.with_run(OpenRun::text) };
+        let file = if is_draft.get_untracked() { text.get_untracked() } else { session.with_run(OpenRun::file).text };
         export_text(session, &file);
     };
     let diagnostic = move |diagnostic: Diagnostic| {
@@ -196,6 +199,7 @@ fn Editor(importer: Importer) -> impl IntoView {
     view! {
         <div class="text-edit" on:keydown=on_keydown>
             <p class="hint">{t!("editor-hint")}</p>
+            {move || rewrites.get().map(|notice| view! { <p class="hint" data-what="rewrites">{notice}</p> })}
             <div class="text-draft" class:is-draft=is_draft>
                 <p>{move || if is_draft.get() { t!("editor-draft") } else { t!("editor-current") }}</p>
                 <button class="btn quiet" class:gone=move || !is_draft.get() data-act="DiscardText" on:click=discard>{t!("editor-discard")}</button>

@@ -16,7 +16,7 @@ pub enum HistoryFormat {
 
 /// Downloads the run, including the user's actions, as a scenario file that the CLI accepts.
 pub fn export_run(session: Session) {
-    export_text(session, &session.with_run(OpenRun::exported_text));
+    export_text(session, &session.with_run(OpenRun::exported_file).text);
 }
 
 /// Downloads the text of a scenario file.

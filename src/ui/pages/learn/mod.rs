@@ -14,6 +14,7 @@ mod exercises;
 mod figure;
 mod full_screen;
 mod grade;
+mod hint;
 mod incidents;
 mod index;
 mod interview;

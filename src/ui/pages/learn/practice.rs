@@ -3,6 +3,7 @@
 use super::content_loader::{fetch, render_loaded};
 use super::double_click::is_second_click;
 use super::entry_state;
+use super::lesson::free_play;
 use super::lesson::player::LessonPlayer;
 use super::lesson::prediction::Prediction;
 use super::trainer::storage;
@@ -127,10 +128,14 @@ pub fn PracticeQuiz(question: PracticeQuestion, player: LessonPlayer, on_answer:
     player.open_paused(question.recording.clone(), at);
     let algorithm = algorithm_name(question.recording.scenario.algorithm.id());
     let id = format!("{} {}", question.id, question.recording.scenario.seed);
-    view! {
+    let quiz = view! {
         <p class="caption" hidden=move || player.answer().is_some()><b>{algorithm}":"</b>" "{question.intro.clone()}</p>
         <Prediction player id question=question.with_node_facts() on_answer/>
-    }
+    };
+    // `Prediction` restores the answer first, because that moves the run.
+    Effect::new(move |_| untrack(|| free_play::restore(player)));
+    free_play::keep(player);
+    quiz
 }
 
 fn algorithm_name(id: &str) -> String {

@@ -4,16 +4,21 @@
 //! So a changed run is written by applying its changes to the file. Each result is parsed again, and is used only if it
 //! gives that run.
 
+mod rewrite;
 mod script;
 
 use super::scenario::first_leader::FIRST_LEADER_FIELD;
 use super::scenario::writer::file_to_json;
 use super::{aliases, parse_scenario, scenario_from_json};
 use crate::syntax::parser::{self, Json, Member, Value, first_significant_char};
-use crate::syntax::{extract_fenced_block, json_pretty, to_json_line, to_yaml, unwrap_pasted_text, update_text};
+use crate::syntax::{
+    extract_fenced_block, json_pretty, keep_comments, to_json_line, to_yaml, unwrap_pasted_text, update_text,
+};
 use conclave_engine::playback::{Recording, ScriptTrace, step_budget};
 use conclave_engine::scenarios::{ScriptLine, Trigger};
 use std::cell::OnceCell;
+
+pub use rewrite::{Rewrite, ScenarioText};
 
 /// A scenario file as its author wrote it.
 pub struct Source {
@@ -61,16 +66,17 @@ pub fn is_json(text: &str) -> bool {
 }
 
 /// The scenario file for `run`, which came from the file `source`. It is `source` itself if the run hasn't changed.
-pub fn scenario_text(run: &Recording, source: &Source) -> String {
+pub fn scenario_text(run: &Recording, source: &Source) -> ScenarioText {
     let original = source.original();
     let source = source.text();
     let format = |json: &Json| if is_json(source) { json_pretty::format_document(json) } else { to_yaml(json) };
+    let regenerated = |json: &Json| ScenarioText { text: format(json), rewrites: vec![Rewrite::Regenerated] };
     let (Some(original), Ok(written)) = (original, parser::parse(source)) else {
-        return format(&file_to_json(run));
+        return regenerated(&file_to_json(run));
     };
     let (before, after) = (file_to_json(original), file_to_json(run));
     if before == after {
-        return source.into();
+        return source.to_owned().into();
     }
     // The parser puts settings in an order of its own.
     let run = &scenario_from_json(&after).unwrap_or_else(|_| run.clone());
@@ -78,17 +84,29 @@ pub fn scenario_text(run: &Recording, source: &Source) -> String {
     apply_changes(&mut changed, &before, &after);
     let with_script = |pins_waits| {
         let mut document = changed.clone();
-        script::update(&mut document, &written, original, [&before, &after], pins_waits);
-        document
+        let rewrite = script::update(&mut document, &written, original, [&before, &after], pins_waits);
+        (document, rewrite)
+    };
+    let text_of = |document: &Json| {
+        let texts = [update_text(source, &written, document), Some(format(document))].into_iter().flatten();
+        let mut texts = texts.filter_map(|text| keep_comments(source, document, &text));
+        texts.find(|text| parse_scenario(text).is_ok_and(|parsed| is_same_run(parsed, run)))
     };
     // The user's actions can make another node win the first election, or move the moment that a `wait` counts from.
-    let documents = [with_script(false), with_script(true), with_other_fields(after.clone(), &written)];
-    let documents = documents.into_iter().flat_map(|document| [document.clone(), with_fixed_seed(document, run)]);
-    let texts = documents.flat_map(|document| [update_text(source, &written, &document), Some(format(&document))]);
-    let mut texts = texts.flatten();
-    texts
-        .find(|text| parse_scenario(text).is_ok_and(|parsed| is_same_run(parsed, run)))
-        .unwrap_or_else(|| format(&after))
+    let generated = (with_other_fields(after.clone(), &written), Some(Rewrite::Regenerated));
+    for (document, rewrite) in [with_script(false), with_script(true), generated] {
+        let mut rewrites = Vec::from_iter(rewrite);
+        if let Some(text) = text_of(&document) {
+            return ScenarioText { text, rewrites };
+        }
+        if let Some(text) = text_of(&with_fixed_seed(document, run)) {
+            if written.member(FIRST_LEADER_FIELD).is_some() {
+                rewrites.push(Rewrite::FixedSeed);
+            }
+            return ScenarioText { text, rewrites };
+        }
+    }
+    regenerated(&after)
 }
 
 /// Changes the fields of `written` in which the generated documents `before` and `after` differ.
@@ -140,7 +158,7 @@ fn with_fixed_seed(mut document: Json, run: &Recording) -> Json {
 /// Renames a field to start with `x-`, so that the parser ignores it and the author still has it.
 fn disable_field(fields: &mut Vec<Member>, name: &str) {
     let Some(index) = fields.iter().position(|field| field.name == name) else { return };
-    let disabled = Member::new(format!("x-{name}"), fields.remove(index).json);
+    let disabled = Member { name: format!("x-{name}"), ..fields.remove(index) };
     fields.retain(|field| field.name != disabled.name);
     fields.push(disabled);
 }

@@ -1,6 +1,6 @@
 //! Applies the changes in a run's script to the entries that the author wrote, so that the others stay as they are.
 
-use super::disable_field;
+use super::{Rewrite, disable_field};
 use crate::document::Located;
 use crate::document::parse::remove_extension_fields;
 use crate::document::scenario::figure::{CAPTION_FIELD, WITH_ACTION};
@@ -29,11 +29,14 @@ pub fn update(
     original: &Recording,
     [before, after]: [&Json; 2],
     pins_waits: bool,
-) {
-    let Value::Map(fields) = &mut document.value else { return };
-    let Some(script) = fields.iter_mut().find(|field| field.name == SCRIPT_FIELD) else { return };
+) -> Option<Rewrite> {
+    let Value::Map(fields) = &mut document.value else { return None };
+    let script = fields.iter_mut().find(|field| field.name == SCRIPT_FIELD)?;
     // In a figure with choices, each option may have a script of its own.
-    let Some(old) = written_entries(written, original, entries(before)) else { return };
+    let Some(old) = written_entries(written, original, entries(before)) else {
+        let is_replaced = !entries(written).is_empty() && entries(before) != entries(after);
+        return is_replaced.then_some(Rewrite::Regenerated);
+    };
     let mut old = old.as_slice();
     let mut new = entries(after);
     let mut updated = Vec::new();
@@ -49,6 +52,7 @@ pub fn update(
         new = rest;
     }
     script.json.value = Value::List(updated);
+    pins_waits.then_some(Rewrite::FixedWaits)
 }
 
 fn entries(document: &Json) -> &[Json] {

@@ -93,3 +93,16 @@ fn keys_and_values_keep_their_released_format() {
     assert_eq!(tab.saved(&format!("draft.{KEY}")), Some(expected));
     assert_eq!(tab.saved("last-draft").as_deref(), Some(KEY));
 }
+
+#[test]
+fn reset_keeps_the_edited_code_as_another_version() {
+    let tab = Tab::default();
+    tab.edit_task("mine");
+    for _ in 0..2 {
+        tab.open_task().replace_text(&tab, "starter".into());
+    }
+    let mut reloaded = tab.open_task();
+    assert_eq!((reloaded.text(), reloaded.other_versions(&tab)), ("starter", vec!["mine".to_owned()]));
+    reloaded.switch_version(&tab);
+    assert_eq!(reloaded.text(), "mine");
+}

@@ -4,7 +4,7 @@ use super::*;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::Figure;
 use conclave_engine::sim::Pcg;
-use conclave_formats::document::{format_scenario_json, parse_scenario, scenario_schema};
+use conclave_formats::document::{Rewrite, format_scenario_json, parse_scenario, scenario_schema};
 use conclave_formats::figure_draft::{actions_as_script, as_figure, code_block, figure_text};
 use conclave_formats::syntax::parser::{self, Json, Value};
 use conclave_formats::syntax::to_json_line;
@@ -72,14 +72,14 @@ fn reloaded(run: &OpenRun) -> OpenRun {
 
 fn figure(run: &OpenRun) -> (Recording, String) {
     let figure = as_figure(run.recording(), actions_as_script(run.recording()).as_deref());
-    let text = figure_text(&figure, run.source());
+    let text = figure_text(&figure, run.source()).text;
     (figure, text)
 }
 
 /// Checks that the run's file describes the run, and returns that file.
 #[track_caller]
 fn checked_text(run: &OpenRun) -> String {
-    let text = reloaded(run).exported_text();
+    let text = reloaded(run).exported_file().text;
     let parsed = parse_scenario(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"));
     assert_eq!(format_scenario_json(&parsed), format_scenario_json(run.recording()), "{text}");
     text
@@ -138,7 +138,7 @@ fn every_field_survives_a_reload_an_action_and_a_figure() {
                 for (name, _) in fields.iter().filter(|(name, _)| !changed.contains(name)) {
                     assert_eq!(field(&written, name), field(&text, name), "{name} in\n{written}");
                 }
-                assert_eq!(written.matches("# About").count(), text.matches("# About").count(), "{written}");
+                assert_eq!(written.matches('#').count(), text.matches('#').count(), "{written}");
                 assert_eq!(written.matches("wait").count(), text.matches("wait").count(), "{written}");
             }
         }
@@ -172,7 +172,7 @@ fn an_action_is_appended_and_undoing_it_restores_the_file() {
     let scripted = STORY.replace("until", "  - { at: 5s, crash: alice }\nuntil") + "figure: {}\n";
     assert_eq!(figure(&run).1, scripted);
     run.undo();
-    assert_eq!(run.text(), STORY);
+    assert_eq!(run.file().text, STORY);
 }
 
 #[test]
@@ -191,30 +191,73 @@ fn the_first_caption_keeps_a_wait() {
     let mut scenario = run.recording().scenario.clone();
     scenario.add_caption_at(3 * SECOND, "Back");
     run.set_figure(scenario.captions, None);
-    assert_eq!(run.text(), format!("{text}  - {{ at: 3s, caption: Back }}\n"));
+    assert_eq!(run.file().text, format!("{text}  - {{ at: 3s, caption: Back }}\n"));
 }
 
 #[test]
 fn fields_that_an_action_has_made_untrue_are_kept_but_disabled() {
     let mut run = opened(STORY);
+    assert_eq!(run.file().notice(), None);
     run.apply_action(crash(2));
+    assert_eq!(run.file().rewrites, [Rewrite::FixedWaits, Rewrite::FixedSeed]);
     let text = checked_text(&run);
     assert_eq!(field(&text, "x-first_leader").as_deref(), Some("\"bob\""));
     assert!(text.contains("x-wait: 1s") && text.contains("# The calm before") && text.contains("until: 6s"), "{text}");
+}
+
+/// The line below each of `comments`, without its indentation.
+fn lines_below<'a>(text: &'a str, comments: &[&str]) -> Vec<&'a str> {
+    let below = |comment: &&str| text.split_once(&format!("{comment}\n"))?.1.lines().next();
+    comments.iter().map(|comment| below(comment).unwrap_or_else(|| panic!("{comment} in\n{text}")).trim()).collect()
+}
+
+#[test]
+fn the_comment_of_a_rewritten_line_moves_above_it() {
+    let story = STORY.replace("first_leader: bob", "first_leader: bob # Bob's turn");
+    let mut run = opened(&story.replace("Nobody leads.", "\"We're # 1\" # a joke"));
+    run.apply_action(crash(2));
+    let text = checked_text(&run);
+    assert_eq!(text.matches('#').count(), story.matches('#').count() + 2, "{text}");
+    let below = lines_below(&text, &["# Bob's turn", "# the point", "# a joke"]);
+    assert_eq!(below[..2], ["x-first_leader: bob", "# a joke"]);
+    assert!(below[2].contains("crash: leader"), "{text}");
+}
+
+#[test]
+fn json_keeps_its_comments_when_a_field_changes() {
+    let json = r#"// Mine
+{
+  "algorithm": "raft",
+  "about": "http://example.com",
+  "nodes": 3, // few
+  /* The network
+     is slow */
+  "network": { "latency": "30ms" }
+}"#;
+    for text in [json.to_owned(), json.replace('\n', "\r\n")] {
+        let mut run = opened(&text);
+        run.change_setup(run.setup().clone().with_nodes(7));
+        let text = checked_text(&run);
+        let below = lines_below(&text, &["// Mine", "// few", "is slow */"]);
+        assert_eq!(below[..2], ["{", "\"nodes\": 7,"]);
+        assert!(below[2].starts_with("\"network\""), "{text}");
+        assert_eq!(text.matches("example.com").count(), 1);
+        assert_eq!(run.file().rewrites, []);
+    }
 }
 
 #[test]
 fn the_file_stays_with_its_run() {
     let mut run = opened(STORY);
     run.reset();
-    assert_eq!(run.text(), STORY);
+    assert_eq!(run.file().text, STORY);
     let edited = "algorithm: bully # other\n";
     run.apply_edit(&parse_scenario(edited).unwrap(), edited).unwrap();
     run.undo();
-    assert_eq!(run.text(), STORY);
+    assert_eq!(run.file().text, STORY);
     run.redo();
     run.change_setup(run.setup().clone().with_nodes(7));
-    assert_eq!(run.text(), format!("{edited}nodes: 7\n"));
+    assert_eq!(run.file().text, format!("{edited}nodes: 7\n"));
     run.change_setup(setup("raft"));
     assert_told(&mut run, "without your scenario file");
     assert!(run.source().is_none());
@@ -235,6 +278,6 @@ fn a_link_keeps_the_end_of_the_story() {
 fn a_pasted_file_loses_only_what_surrounds_it() {
     let quoted: String = STORY.lines().map(|line| format!("> {line}\n")).collect();
     for pasted in [format!("Try this:\n\n```yaml\n{STORY}```\nBye"), code_block(STORY.trim_end()), quoted] {
-        assert_eq!(opened(&pasted).text(), STORY);
+        assert_eq!(opened(&pasted).file().text, STORY);
     }
 }

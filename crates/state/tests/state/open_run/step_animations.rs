@@ -52,7 +52,7 @@ fn the_animated_svg_and_the_figure_have_every_step() {
         let span = Story::plan_animation(recording, None, None, 90 * SECOND).unwrap().span();
         let context = ExportContext::new(recording, "", BUNDLED_STYLESHEETS, Theme::Light);
         let svg = export_animation(recording, span, &context).unwrap_or_else(|error| panic!("{name}: {error}"));
-        let text = figure_text(&as_figure(recording, actions_as_script(recording).as_deref()), None);
+        let text = figure_text(&as_figure(recording, actions_as_script(recording).as_deref()), None).text;
         let (html, warnings) = Block { text: &text, options: "" }.html("/").unwrap();
         assert!(html.contains(" recording=\""), "{name}: {warnings:?}");
         for caption in (1..=run.player().played_steps().len()).map(|number| format!(">Step {number}: ")) {

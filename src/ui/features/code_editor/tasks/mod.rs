@@ -3,6 +3,7 @@
 pub mod progress;
 
 use super::find_bug::{Finder, Phase, RerunNote};
+use crate::ui::browser::storage::{storage_key, tab_work};
 use conclave_custom::course::Task;
 use conclave_text::{format_number, t};
 use leptos::prelude::*;
@@ -42,7 +43,7 @@ fn TaskView(finder: Finder, task: Task) -> impl IntoView {
             solved.set(true);
         }
     });
-    let shown_hints = RwSignal::new(0);
+    let shown_hints = tab_work::value([storage_key!("hints."), &task.draft_key()].concat(), 0_usize);
     let hints = move || {
         let hints = task.hints().into_iter().zip(1..).take(shown_hints.get());
         hints.map(|(hint, number)| view! { <p>{t!("path-hint-text", number, hint)}</p> }).collect_view()

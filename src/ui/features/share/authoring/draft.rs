@@ -7,6 +7,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::scenarios::{Figure, Scenario};
 use conclave_engine::sim::{MILLISECOND, Micros};
 use conclave_formats::check_figure;
+use conclave_formats::document::ScenarioText;
 use conclave_formats::figure_draft::{actions_as_script, as_figure, caption_times, figure_text};
 use conclave_text::{format_instant, printable, t};
 use leptos::prelude::*;
@@ -18,6 +19,7 @@ const SETTLE_MS: u32 = 350;
 pub struct Draft {
     session: Session,
     figure: Memo<Recording>,
+    file: Memo<ScenarioText>,
     text: Memo<String>,
     times: Memo<Vec<Option<Micros>>>,
     settled: Trigger,
@@ -36,15 +38,16 @@ impl Draft {
             settled.track();
             script.with(|script| as_figure(&session.recording(), script.as_deref()))
         });
-        let text = Memo::new(move |_| {
+        let file = Memo::new(move |_| {
             session.generation().track();
             figure.with(|figure| session.with_run(|run| figure_text(figure, run.source())))
         });
+        let text = Memo::new(move |_| file.read().text.clone());
         let times = Memo::new(move |_| {
             session.setup().track();
             caption_times(&session.recording())
         });
-        Draft { session, figure, text, times, settled, timer: Timer::default() }
+        Draft { session, figure, file, text, times, settled, timer: Timer::default() }
     }
 
     pub fn session(self) -> Session {
@@ -59,6 +62,11 @@ impl Draft {
     /// The finished figure as a scenario file.
     pub fn text(self) -> Memo<String> {
         self.text
+    }
+
+    /// What `text` had to change in the author's file.
+    pub fn rewrite_notice(self) -> Option<String> {
+        self.file.read().notice()
     }
 
     /// The time at which the figure ends, if its file says so.

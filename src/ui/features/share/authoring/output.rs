@@ -51,10 +51,12 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
         Format::Gif => with_press_option(draft.figure().get(), Box::new(gif_panel)),
     }
     };
+    let rewrites = move || draft.rewrite_notice().filter(|_| format.get() != Format::Gif);
     view! {
         <section class="author-output">
             <h3 id="author-formats">{t!("authoring-output")}</h3>
             <div class="chip-row" role="group" aria-labelledby="author-formats">{formats.map(chip)}</div>
+            {move || rewrites().map(|notice| view! { <p class="hint" data-what="rewrites">{notice}</p> })}
             {content}
         </section>
     }

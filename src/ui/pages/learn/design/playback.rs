@@ -1,6 +1,7 @@
 //! Plays a design's run on the stage from beat to beat, and stops at its end.
 
 use crate::ui::browser::media::prefers_reduced_motion;
+use crate::ui::pages::learn::lesson::free_play;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::Micros;
@@ -30,9 +31,10 @@ impl Playback {
         let playback = Playback { player, trial, is_finished };
         Effect::new(move |_| {
             let (latest, plays) = (trial.get(), is_playable.get());
-            untrack(|| if plays { playback.replay() } else { playback.rewind() });
+            untrack(|| if plays { playback.start() } else { playback.rewind() });
             opened.set(latest.filter(|_| plays));
         });
+        free_play::keep(player);
         Effect::new(move |_| {
             if let Some(mut pacer) = trial.read().as_ref().map(TrialPacer::new) {
                 session.set_pacer(Box::new(move |run, frame| {
@@ -50,6 +52,12 @@ impl Playback {
 
     pub fn now(self) -> Micros {
         self.player.session().now().get()
+    }
+
+    /// Plays the run, or returns to the faults that the user injected into it.
+    fn start(self) {
+        self.replay();
+        free_play::restore(self.player);
     }
 
     pub fn replay(self) {

@@ -10,6 +10,7 @@ use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::app_base_url;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::pages::learn::content_loader::{fetch, load_local, render_loaded};
+use crate::ui::pages::learn::hint::Hint;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::trainer::storage;
 use conclave_engine::playback::Recording;
@@ -110,7 +111,7 @@ fn ExerciseView(page: LearnPage, exercise: Exercise, seed: Option<u64>, player: 
     })
     .into();
     let is_waiting = Memo::new(move |_| has_script && !session.playing().get() && session.coarse_now().get() == 0);
-    let hint = |(index, hint): (usize, String)| view! { <details class="hint-box"><summary>{t!("learn-hint")}{index + 1}</summary><p>{hint}</p></details> };
+    let hint = |(index, text): (usize, String)| view! { <Hint number=index + 1 text/> };
     let states = Signal::derive(move || progress.with(|progress| progress.states.clone()));
     view! {
         <article class="learn-column exercise">

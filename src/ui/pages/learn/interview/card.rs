@@ -8,6 +8,7 @@ use crate::ui::browser::timers::now_s;
 use crate::ui::pages::learn::content_loader::{fetch, render_loaded};
 use crate::ui::pages::learn::double_click::is_second_click;
 use crate::ui::pages::learn::entry_state;
+use crate::ui::pages::learn::hint::Hint;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::route::{LearnRoute, reset_scroll_and_focus};
 use conclave_learn::interview::{InterviewCard, THINKING_TIME_S, parse_card};
@@ -75,9 +76,7 @@ fn Question(question: String, hints: Vec<String>, on_reveal: Callback<()>) -> im
         if is_timed.get() { on_reveal.run(()) } else { started_s.set(Some(now_s())) }
     };
     let label = move || if is_timed.get() { t!("learn-show-answer") } else { t!("learn-start-timer") };
-    let render_hint = |(hint, number): (&String, usize)| {
-        view! { <details class="hint-box"><summary>{t!("learn-hint")}{number}</summary><p>{hint.clone()}</p></details> }
-    };
+    let render_hint = |(text, number): (&String, usize)| view! { <Hint number text=text.clone()/> };
     view! {
         <p class="question">{question}</p>
         <p>{t!("learn-think-aloud")}</p>

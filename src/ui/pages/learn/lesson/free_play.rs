@@ -2,26 +2,10 @@
 
 use super::player::LessonPlayer;
 use crate::ui::pages::learn::entry_state;
-use conclave_engine::playback::Recording;
-use conclave_formats::link::ShareLink;
-use conclave_state::lesson::LessonMode;
+use conclave_state::lesson::{LessonMode, SavedRun};
 use leptos::prelude::*;
-use serde::{Deserialize, Serialize};
 
 const STATE_NAME: &str = "free-play";
-
-#[derive(Serialize, Deserialize)]
-struct SavedRun {
-    /// The step at which free play started.
-    step: usize,
-    /// Identifies the run that the page opened.
-    scenario: String,
-    link: String,
-}
-
-fn scenario_id(player: LessonPlayer) -> String {
-    ShareLink::from_recording(Recording::new(player.session().recording().scenario), 0).encode()
-}
 
 /// Saves the user's run whenever they change or pause it.
 pub fn keep(player: LessonPlayer) {
@@ -32,6 +16,8 @@ pub fn keep(player: LessonPlayer) {
     });
     Effect::new(move |previous_step: Option<usize>| {
         action_count.get();
+        session.undoable_action().track();
+        session.setup().track();
         session.playing().track();
         let step = player.step();
         let mode = player.mode();
@@ -41,7 +27,7 @@ pub fn keep(player: LessonPlayer) {
         untrack(|| {
             if previous_step == Some(step) {
                 save(player);
-            } else if entry_state::load(STATE_NAME).is_some_and(|saved: SavedRun| saved.step == step) {
+            } else if load().is_some_and(|saved| saved.step == step) {
                 restore(player);
             }
         });
@@ -49,21 +35,25 @@ pub fn keep(player: LessonPlayer) {
     });
 }
 
+fn load() -> Option<SavedRun> {
+    entry_state::load(STATE_NAME)
+}
+
 fn save(player: LessonPlayer) {
-    let session = player.session();
-    let has_faults = player.mode() == LessonMode::Free && session.action_count() > 0;
-    let run = || SavedRun { step: player.step(), scenario: scenario_id(player), link: session.link().encode() };
-    entry_state::save(STATE_NAME, &has_faults.then(run));
+    if let Some(run) = player.saved_run() {
+        entry_state::save(STATE_NAME, &run);
+    } else if load().is_some_and(|saved| player.is_origin_of(&saved)) {
+        forget();
+    }
+}
+
+pub fn forget() {
+    entry_state::save(STATE_NAME, &None::<SavedRun>);
 }
 
 /// Continues the saved run, paused, if it started from the one that the page has just opened.
 pub fn restore(player: LessonPlayer) {
-    let Some(saved) = entry_state::load::<SavedRun>(STATE_NAME) else { return };
-    let Ok(link) = ShareLink::parse(&saved.link) else { return };
-    if saved.scenario != scenario_id(player) {
-        return;
+    if let Some(saved) = load() {
+        player.resume(&saved);
     }
-    player.jump(saved.step);
-    player.take_control();
-    let _ = player.session().open_link(&link, None);
 }

@@ -12,7 +12,7 @@ use conclave_learn::lesson::StepNumbers;
 use conclave_learn::lesson::walkthrough::{Step, Stop, Walkthrough};
 use conclave_learn::prediction::Question;
 use conclave_learn::scenes::{PlannedTime, Scene, Scenes};
-use conclave_state::lesson::{LessonMode, LessonState, Motion, StartError};
+use conclave_state::lesson::{LessonMode, LessonState, Motion, SavedRun, StartError};
 use conclave_state::open_run::OpenRun;
 use leptos::prelude::*;
 
@@ -213,6 +213,18 @@ impl LessonPlayer {
         if self.motion.get().is_some() {
             self.session.now().track();
         }
+    }
+
+    pub fn saved_run(&self) -> Option<SavedRun> {
+        self.read(LessonState::saved_run)
+    }
+
+    pub fn is_origin_of(&self, saved: &SavedRun) -> bool {
+        self.state.read_value().is_origin_of(saved)
+    }
+
+    pub fn resume(&self, saved: &SavedRun) {
+        self.change(|state, run| state.resume(run, saved));
     }
 
     pub fn reset(&self) {

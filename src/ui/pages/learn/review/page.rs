@@ -4,6 +4,7 @@ use super::cards::render_card;
 use super::notice::ReviewNotice;
 use crate::ui::browser::timers::now_s;
 use crate::ui::pages::learn::entry_state;
+use crate::ui::pages::learn::lesson::free_play;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::practice::seed_from_clock;
 use crate::ui::pages::learn::route::reset_scroll_and_focus;
@@ -47,6 +48,8 @@ pub fn ReviewPage(player: LessonPlayer) -> impl IntoView {
     let move_on = move |change: fn(&mut Pass)| {
         player.session().pause();
         player.reset();
+        // The next card may ask about the same run.
+        free_play::forget();
         pass.update(change);
         reset_scroll_and_focus();
     };

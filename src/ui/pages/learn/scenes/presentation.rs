@@ -4,6 +4,7 @@ use super::presenter::PresenterButton;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::saved_scenes;
 use crate::ui::pages::learn::content_loader::{load_local, render_loaded};
+use crate::ui::pages::learn::lesson::free_play;
 use crate::ui::pages::learn::lesson::page::sync_step_with_url;
 use crate::ui::pages::learn::lesson::player::LessonPlayer;
 use crate::ui::pages::learn::lesson::step_navigation::{FreePlayButton, Pager, StepDots};
@@ -61,6 +62,8 @@ fn PresentationView(
     if start_step == 0 && Preferences::from_context().presentation.get_untracked() {
         player.play_into_scene();
     }
+    untrack(|| free_play::restore(player));
+    free_play::keep(player);
     sync_step_with_url(player, route, page);
     let question = move || {
         player.track_steps();

@@ -29,7 +29,7 @@ pub fn no_question(title: &'static str, reason: String) -> AnyView {
 
 /// Whether the sheet on this page includes its answer key.
 pub fn answer_key_choice(default: bool) -> RwSignal<bool> {
-    tab_work::checkbox([storage_key!("sheet-answers"), &history::hash()].concat(), default)
+    tab_work::value([storage_key!("sheet-answers"), &history::hash()].concat(), default)
 }
 
 /// The teacher can change the `title`. `includes_key` says whether the sheet opens with its answer key.

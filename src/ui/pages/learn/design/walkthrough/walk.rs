@@ -4,10 +4,13 @@ use crate::ui::browser::history;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::pages::learn::design::page::OpenDesign;
 use crate::ui::pages::learn::design::playback::Playback;
+use crate::ui::pages::learn::entry_state;
 use conclave_learn::design::DesignView;
 use conclave_learn::mock_attempt::{MockPhase, Screen};
 use conclave_render::picture::{SystemPart, SystemView};
 use leptos::prelude::*;
+
+const COMPARED_STATE_NAME: &str = "compared";
 
 #[derive(Clone, Copy)]
 pub struct Walk {
@@ -20,8 +23,8 @@ pub struct Walk {
     pub playback: Playback,
     /// The seconds to answer aloud, while the clock takes the answer's place.
     pub countdown: RwSignal<Option<u64>>,
-    /// Another option that the user has asked to watch. It doesn't change their pick.
-    compared: RwSignal<Option<(MockPhase, usize)>>,
+    /// A part, and another option of it that the user has asked to watch. It doesn't change their pick.
+    compared: RwSignal<Option<(usize, usize)>>,
 }
 
 impl Walk {
@@ -39,8 +42,12 @@ impl Walk {
         let compared = RwSignal::new(None);
         let is_watching = Memo::new(move |_| matches!(phase.get(), MockPhase::Part(_, Screen::Watch)));
         let staged = Memo::new(move |_| {
-            let other = compared.get().filter(|&(shown, _)| shown == phase.get()).map(|(_, option)| option);
-            let playing = phase.get().part().zip(other.or(picked.get())).filter(|_| is_watching.get());
+            let part = phase.get().part();
+            let is_offered = |&(shown, option): &(usize, usize)| {
+                Some(shown) == part && option < design.read_value().parts[shown].options.len()
+            };
+            let other = compared.get().or_else(|| entry_state::load(COMPARED_STATE_NAME)).filter(is_offered);
+            let playing = other.or(part.zip(picked.get())).filter(|_| is_watching.get());
             playing.unwrap_or_else(|| phase.get().resting_option(&design.read_value()))
         });
         let trial = Memo::new(move |_| {
@@ -83,7 +90,8 @@ impl Walk {
             return;
         }
         // Back must return to the open screen, even if its URL only led to the saved place.
-        history::replace(&self.open.url(current.view(), Vec::new()));
+        let state = history::history_state().unwrap_or_default();
+        history::replace_with_state(&self.open.url(current.view(), Vec::new()), &state);
         history::push(&self.open.url(phase.view(), Vec::new()));
         self.open.route.update(|route| route.design = route.design.leading_to(phase.view(), Vec::new()));
     }
@@ -116,10 +124,12 @@ impl Walk {
     }
 
     pub fn compare(self, option: usize) {
-        if self.staged.get_untracked().1 == option {
+        let (part, staged) = self.staged.get_untracked();
+        if staged == option {
             self.playback.replay();
         } else {
-            self.compared.set(Some((self.phase.get_untracked(), option)));
+            entry_state::save(COMPARED_STATE_NAME, &(part, option));
+            self.compared.set(Some((part, option)));
         }
     }
 }
