@@ -1,5 +1,6 @@
 // Setting up a cluster of your own: timeouts, delays, regions and names.
 import { ClusterSetup } from "./pages/cluster_setup.mjs";
+import { FilesDialog } from "./pages/files.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -67,21 +68,33 @@ test("advanced settings can apply to the first election", async ({ page }) => {
   await expectTitleAt(play, 190, "N2 is the leader in term 1");
 });
 
-test("an advanced setting at 0 ms survives a reload, and keeps later actions", async ({ page }) => {
-  const play = new PlayPage(page);
-  const heartbeat = page.getByRole("textbox", { name: "Heartbeat interval" });
-  await play.open("#/play/raft?t=1s");
-  await play.crashNode(2);
-  await play.seek(0);
-  await play.press("u");
-  await heartbeat.fill("41ms");
-  await play.press("Enter", "Escape");
-  await play.reload();
-  await play.press("u");
-  await expect(heartbeat).toHaveValue(/^41/);
-  await play.press("Escape");
-  await play.seek(1000);
-  await play.expectLastAction(/crashed/);
+test.describe("an advanced setting at 0 ms", () => {
+  const heartbeat = (page) => page.getByRole("textbox", { name: "Heartbeat interval" });
+
+  test("survives a reload while it is still being typed", async ({ page }) => {
+    const play = new PlayPage(page);
+    await play.open("#/play/raft?t=0");
+    await play.press("u");
+    await heartbeat(page).fill("41ms");
+    await play.reload();
+    await play.press("u");
+    await expect(heartbeat(page)).toHaveValue(/^41/);
+  });
+
+  test("keeps later actions in the run that it branched from", async ({ page }) => {
+    const [play, files] = [new PlayPage(page), new FilesDialog(page)];
+    await play.open("#/play/raft?t=1s");
+    await play.crashNode(2);
+    await play.seek(0);
+    await play.press("u");
+    await heartbeat(page).fill("41ms");
+    await play.press("Enter", "Escape");
+    await play.reload();
+    await play.expectLastAction(/41 ms/);
+    await files.open();
+    await files.switchTo("").click();
+    await play.expectLastAction(/crashed/);
+  });
 });
 
 test.describe("on a phone", () => {

@@ -2,6 +2,7 @@
 import { CodeEditor, TaskList, sample } from "./pages/code_editor.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
+import { reload } from "./support/navigation.mjs";
 import { VIEWPORTS, expectAccessible, expectNoSidewaysScroll } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
@@ -135,8 +136,11 @@ test("an exercise leads from Learn to its explanation and back", async ({ page, 
   await editor.check.click();
   await expect(editor.result("no_leader")).toBeVisible(SEARCH);
   await editor.showHint.click();
-  await expect(editor.hints).toHaveCount(1);
   await editor.replaceCode(RAFT);
+  await editor.button("Reset").click();
+  await reload(page);
+  await expect(editor.hints).toHaveCount(1);
+  await editor.switchVersion.click();
   await editor.check.click();
   await expect(editor.explanation).toContainText("split vote", SEARCH);
   await expectAccessible(page, { within: CodeEditor.SELECTOR });

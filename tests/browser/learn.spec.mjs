@@ -172,11 +172,13 @@ test("a fault in a practice question survives a reload with its answer, but not 
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
+  // The time picks the question.
+  await page.addInitScript(() => (Date.now = () => 1_800_000_000_000));
   await openApp(page, "#/learn/practice");
   const [practice, play] = [new PracticePage(page), new PlayPage(page)];
   await practice.choices.first().click();
   await expect(practice.feedback).toBeVisible();
-  await play.press("2", "i");
+  await play.crashNode(2);
   await expect(practice.actionBar).toBeVisible();
   const headline = await practice.headline.textContent();
   await play.reload();

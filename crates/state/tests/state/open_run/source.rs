@@ -228,7 +228,7 @@ fn json_keeps_its_comments_when_a_field_changes() {
     let json = r#"// Mine
 {
   "algorithm": "raft",
-  "about": "http://example.com",
+  "x-site": "http://example.com",
   "nodes": 3, // few
   /* The network
      is slow */

@@ -1,19 +1,16 @@
 //! Imports scenes from a link, a selected or dropped file, or pasted text.
 
 use super::list::SceneList;
-use crate::ui::browser::decoding::decode_file;
+use crate::ui::browser::decoding::read_file_text;
 use crate::ui::browser::file_input::has_files;
 use crate::ui::browser::listeners::add_listener;
 use crate::ui::browser::scope::spawn;
 use crate::ui::browser::storage::{storage_key, tab_work};
-use conclave_formats::syntax::NotUnicode;
-use conclave_formats::syntax::parser::MAX_INPUT_BYTES;
 use conclave_learn::scene_import::import_scenes;
 use conclave_text::t;
 use js_sys::Reflect;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, DragEvent, Element, File, HtmlInputElement};
 
 #[component]
@@ -84,24 +81,4 @@ pub fn ImportForm(list: SceneList) -> impl IntoView {
         <p class="hint">{t!("scenes-import-hint")}</p>
         <p role="alert">{error}</p>
     }
-}
-
-/// Why a scenes file couldn't be read. Each variant holds the file name.
-#[derive(Debug, thiserror::Error)]
-enum FileError {
-    #[error("{}", t!("files-too-large", name = .0))]
-    TooLarge(String),
-    #[error("{}", t!("files-unreadable", name = .0))]
-    Unreadable(String),
-    #[error("{0}: {1}")]
-    NotText(String, NotUnicode),
-}
-
-async fn read_file_text(file: &File) -> Result<String, FileError> {
-    if file.size() > MAX_INPUT_BYTES as f64 {
-        return Err(FileError::TooLarge(file.name()));
-    }
-    let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| FileError::Unreadable(file.name()))?;
-    let text = decode_file(js_sys::Uint8Array::new(&bytes).to_vec()).await;
-    text.map_err(|_| FileError::Unreadable(file.name()))?.map_err(|error| FileError::NotText(file.name(), error))
 }

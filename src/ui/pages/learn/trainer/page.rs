@@ -3,6 +3,7 @@
 use super::tabs::PracticeTabs;
 use super::undo::UndoButton;
 use super::{backup, storage};
+use crate::ui::browser::decoding::read_file_text;
 use crate::ui::browser::scope::{finish_for_app, spawn};
 use crate::ui::pages::learn::eviction_note::EvictionNote;
 use crate::ui::pages::learn::review::notice::ReviewNotice;
@@ -10,7 +11,6 @@ use conclave_state::progress_store::Deletion;
 use conclave_text::messages::trainer;
 use conclave_text::t;
 use leptos::prelude::*;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
 
 #[component]
@@ -28,8 +28,10 @@ pub fn TrainerPage() -> impl IntoView {
         let input: HtmlInputElement = event_target(&event);
         let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
         let message = finish_for_app(async move {
-            let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()).unwrap_or_default();
-            backup::import(&text)
+            match read_file_text(&file).await {
+                Ok(text) => backup::import(&text),
+                Err(error) => error.to_string(),
+            }
         });
         spawn(async move { status.set(message.await) });
         // Clear the input so that selecting the same file again fires a change event.
