@@ -123,9 +123,10 @@ test("the editor, Export and Figure say when an action has replaced first_leader
   await editor.close();
   await play.seek(0);
   await play.crashNode(2);
+  await page.setViewportSize({ width: 375, height: 667 });
   for (const dialog of [editor, files]) {
     await dialog.open();
-    await expect(dialog.root).toContainText(notice);
+    await expect(dialog.root.getByText(notice)).toBeInViewport();
     await dialog.close();
   }
   await share.open("Figure");

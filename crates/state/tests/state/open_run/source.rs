@@ -239,7 +239,7 @@ fn json_keeps_its_comments_when_a_field_changes() {
         run.change_setup(run.setup().clone().with_nodes(7));
         let text = checked_text(&run);
         let below = lines_below(&text, &["// Mine", "// few", "is slow */"]);
-        assert_eq!(below[..2], ["{", "\"nodes\": 7,"]);
+        assert_eq!(below[..2], ["{", "\"nodes\":7,"]);
         assert!(below[2].starts_with("\"network\""), "{text}");
         assert_eq!(text.matches("example.com").count(), 1);
         assert_eq!(run.file().rewrites, []);
