@@ -33,6 +33,10 @@ pub fn has_phone_layout() -> bool {
     history::current_page() != PageKind::Embed && matches_media(PHONE_LAYOUT)
 }
 
+pub fn is_play_on_phone() -> bool {
+    history::current_page() == PageKind::Play && has_phone_layout()
+}
+
 /// Follows `has_phone_layout` as the window changes.
 pub fn watch_phone_layout() -> Memo<bool> {
     let changed = Trigger::new();

@@ -142,8 +142,9 @@ function findInPage(within) {
   }
 
   function checkMainButton(controls) {
-    const primaries = controls.filter((control) => control.matches(".btn.primary"));
-    const isInScroller = (control) => containersOf(control).some(scrolls);
+    const primaries = controls.filter((control) => control.matches(".btn.primary:not(dialog *), .dialog-foot .primary"));
+    const isPinned = (control) => selfAndAncestors(control).some((element) => styleOf(element).position === "sticky");
+    const isInScroller = (control) => containersOf(control).some(scrolls) && !isPinned(control);
     if (primaries.length > 0 && primaries.every(isInScroller)) report(primaries[0], "is the main button, but scrolls");
   }
 

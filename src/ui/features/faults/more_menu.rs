@@ -8,8 +8,8 @@ use super::node_items::{action_item, node_items};
 use super::partition_bar::start_partition;
 use super::region_actions::region_items;
 use super::split_vote::force_split_vote;
-use crate::ui::browser::history;
-use crate::ui::browser::media::has_phone_layout;
+use crate::ui::browser::dom;
+use crate::ui::browser::media::{has_phone_layout, is_play_on_phone};
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::stage::{StageLegend, StageSignals};
@@ -17,7 +17,6 @@ use crate::ui::session::Session;
 use crate::ui::widgets::menu::{ButtonMenu, dialog_item, disabled_item, item, section, submenu};
 use crate::ui::widgets::menu_button::Menu;
 use conclave_engine::sim::{ProcessId, Status};
-use conclave_formats::url::PageKind;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -25,7 +24,7 @@ use leptos::prelude::*;
 #[component]
 pub fn MoreMenu(session: Session) -> impl IntoView {
     let content = move || {
-        if has_phone_layout() && history::current_page() == PageKind::Play {
+        if is_play_on_phone() {
             return view! { <MoreSheet session/> }.into_any();
         }
         more_sections(session).into_any()
@@ -139,8 +138,14 @@ fn run_items(session: Session) -> Vec<AnyView> {
 
 /// The item that expands and collapses the timeline.
 pub fn diagram_item(overlays: Overlays) -> AnyView {
-    let is_open = overlays.panels.diagram.get_untracked();
-    item(if is_open { t!("menu-hide-diagram") } else { t!("menu-show-diagram") }, None, move || {
-        overlays.panels.show_diagram(!is_open)
-    })
+    let is_open = overlays.panels.diagram;
+    let label = move || if is_open.get() { t!("menu-hide-diagram") } else { t!("menu-show-diagram") };
+    let toggle = move |_| {
+        overlays.panels.show_diagram(!is_open.get_untracked());
+        if let Some(sheet) = dom::query(".sheet-body") {
+            sheet.set_scroll_top(0);
+        }
+    };
+    view! { <button class="menu-item" data-keeps-open=is_play_on_phone().then_some("") on:click=toggle>{label}</button> }
+        .into_any()
 }

@@ -6,16 +6,14 @@ use super::node_actions::{ButtonAction, is_isolated, status_of};
 use super::node_items::{action_item, node_items};
 use super::region_actions::region_items;
 use crate::ui::browser::dom::target_element;
-use crate::ui::browser::history;
 use crate::ui::browser::listeners::{add_listener, add_window_listener};
-use crate::ui::browser::media::has_phone_layout;
+use crate::ui::browser::media::is_play_on_phone;
 use crate::ui::browser::timers::on_next_frame;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::stage_menu::{MenuSubject, StageMenu, Trigger};
 use crate::ui::session::Session;
 use crate::ui::widgets::menu::{Anchor, Popup, item, section, submenu};
 use conclave_engine::sim::{Fault, FlightState, MessageId, ProcessId, Simulation, Status, Target};
-use conclave_formats::url::PageKind;
 use conclave_render::picture::{Gesture, LineKind, LineTarget, connected_groups};
 use conclave_text::t;
 use leptos::prelude::*;
@@ -61,7 +59,7 @@ fn render(overlays: Overlays, menu: StageMenu) -> Option<AnyView> {
         }
     };
     // Only Play has its card below the picture, which a sheet can cover.
-    let is_sheet = has_phone_layout() && history::current_page() == PageKind::Play;
+    let is_sheet = is_play_on_phone();
     let beside = Anchor::Beside { area: menu.anchor, prefers_left: menu.prefers_left };
     if is_sheet || menu.trigger == Trigger::RightClick {
         items.extend(more);
