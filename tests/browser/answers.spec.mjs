@@ -30,6 +30,7 @@ test("earlier accounts fold into lines that open, and lost data keeps its mark",
   await expect(play.earlierLines).toHaveText([/Data lost or corrupted.*It was lost/, /You healed the network/]);
   await checkScreens(page);
   await showOn(page, "phone");
+  await play.moreButton.click();
   await expect(play.earlierLines).toHaveCount(1);
   await play.earlier.getByRole("button", { name: /Data lost or corrupted.*All 3/ }).click();
   await play.earlierLines.first().click();
@@ -56,7 +57,8 @@ test("an action that comes before its account's code is answered when that arriv
   const held = [];
   await page.route(/answers[^/]*\.(wasm|ftl|css)/, (route) => held.push(route));
   await play.open("", { firstVisit: true });
-  await expect(play.writeStatus).toContainText("Writes can commit");
+  await play.expectLeader();
+  await expect(play.writeStatus, "writes are no longer blocked").toHaveCount(0);
   await play.press("3");
   await play.press("k");
   await play.expectLastAction(/crashed N3/);

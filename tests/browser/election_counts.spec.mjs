@@ -11,7 +11,7 @@ for (const [screen, viewport] of [
   ["a desktop", VIEWPORTS.desktop],
   ["a phone", VIEWPORTS.phone],
 ]) {
-  test(`the best and the worst case take one click each on ${screen}`, async ({ page }) => {
+  test(`the best and the worst case are at hand on ${screen}`, async ({ page }) => {
     await page.setViewportSize(viewport);
     const play = new StepsPage(page);
     await play.open("#/play/bully", { firstVisit: true });
@@ -19,6 +19,7 @@ for (const [screen, viewport] of [
     await button(page, "Worst case").click();
     await expect(play.failoverRows.last()).toContainText("took 19 messages");
     await expect(play.failoverRows.last()).toBeInViewport();
+    if (await play.isPhone()) await play.moreButton.click();
     await button(page, "Best case").click();
     await expect(play.failoverRows.last()).toContainText("took 4 messages");
     await page.goBack();

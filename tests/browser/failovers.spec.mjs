@@ -21,7 +21,7 @@ test("the rows tell a failover, and each goes to its moment", async ({ page }) =
   ]);
   await expect(play.warningBadge).toBeHidden();
   const check = () => expect(play.failoverRows.last()).toBeInViewport({ ratio: 0.99 });
-  await checkScreens(page, { viewports: ["phone", "projector", "desktop"], check });
+  await checkScreens(page, { viewports: ["projector", "desktop"], check });
 
   await play.failoverRows.nth(1).click();
   await expect(play.title).toHaveText("N4 is asking for votes");
@@ -29,15 +29,29 @@ test("the rows tell a failover, and each goes to its moment", async ({ page }) =
   await expect(play.title).toHaveText("N4 can't win this election");
 });
 
-test("a phone shows the current row, and the others with the phases on a tap", async ({ page }) => {
+test("a phone keeps the action in view, and a tap opens another row", async ({ page }) => {
   const play = new PlayPage(page);
-  await page.setViewportSize({ width: 390, height: 664 });
+  await page.setViewportSize({ width: 360, height: 560 });
+  await play.open(DROPPED_VOTE, { firstVisit: true });
+  const sentences = play.failoverRows.locator("p:visible");
+  await expect(play.failoverRows).toHaveCount(5);
+  await expect(sentences).toHaveCount(1);
+  for (const part of [play.failoverRows.first(), sentences]) await expect(part).toBeInViewport({ ratio: 0.95 });
+  await play.failoverRows.getByRole("button", { name: "N4 noticed" }).click();
+  await expect(sentences).toHaveText(/timeout was the shortest/);
+  await expect(play.title).toHaveText("N3 took over after 880 ms");
+  await play.headline.getByRole("button", { name: "Rewind to here" }).click();
+  await expect(play.title).toHaveText("N4 is asking for votes");
+});
+
+test("an upright tablet shows the current row, and the others with the phases on a tap", async ({ page }) => {
+  const play = new PlayPage(page);
+  await page.setViewportSize({ width: 768, height: 1024 });
   await play.open(DROPPED_VOTE, { firstVisit: true });
   await expect(play.failoverRows).toHaveCount(1);
   await play.allRowsButton.click();
   await expect(play.failoverRows).toHaveCount(5);
   await expect(play.phases).toHaveText([/389 ms/, /48 ms/, /337 ms/, /Election/, /First heartbeat/]);
-  await expect(play.phases.last()).toBeInViewport();
 });
 
 test("a shorter timeout replays the crash with a shorter wait, and Back restores the run", async ({ page }) => {

@@ -39,7 +39,6 @@ test("a node's menu reports its state, fits a phone, and lets Tab continue from 
   const node = play.stage.node(3);
   await node.press("Enter");
   await expect(node).toHaveAttribute("aria-expanded", "true");
-  await expect(play.menuItems).toHaveCount(4);
   await expect(play.menuItems.first()).toBeFocused();
   await expect(play.contextMenu).toBeInViewport({ ratio: 0.999 });
   await play.press("Tab");

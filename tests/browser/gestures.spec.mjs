@@ -57,13 +57,16 @@ for (const [name, options, createPointer] of [
       await expect(stage.cutLinks).toHaveCount(0);
     });
 
-    test("a node's actions appear beside it, and a message's card drops it", async ({ page }) => {
+    test("a node's actions leave it in view, and a message's card drops it", async ({ page }) => {
       const [play, pointer] = [await open(page), await createPointer(page)];
       for (const number of [1, 2, 3, 4, 5]) {
         await pointer.tap(await play.stage.nodeCenter(number));
-        await expect(play.menuItems).toHaveText([/^Crash/, /^Pause/, number === 1 ? /^Isolate/ : /^Time out/, "More"]);
+        const common = [/^Crash/, /^Pause/, number === 1 ? /^Isolate/ : /^Time out/];
+        if (name === "mouse") await expect(play.menuItems).toHaveText([...common, "More"]);
+        else await expect(play.menuItems).toContainText([...common, "Wipe disk"]);
         const [menu, node] = [await play.menu.boundingBox(), await play.stage.node(number).boundingBox()];
-        expect(menu.x >= node.x + node.width || menu.x + menu.width <= node.x, `beside N${number}`).toBe(true);
+        const isBeside = menu.x >= node.x + node.width || menu.x + menu.width <= node.x;
+        expect(name === "mouse" ? isBeside : menu.y >= node.y + node.height, `clear of N${number}`).toBe(true);
         if (number < 5) await play.press("Escape");
       }
       await play.menuItem("Time out").click();

@@ -100,7 +100,7 @@ for (const [name, size] of [
   ["a phone", VIEWPORTS.phone],
   ["1024 by 640 pixels", { width: 1024, height: 640 }],
 ]) {
-  test(`on ${name}, the clock shows and no text is under 12 px, whichever panel is open`, async ({ page }) => {
+  test(`on ${name}, playback can be paused and no text is under 12 px, whichever panel is open`, async ({ page }) => {
     const play = new PlayPage(page);
     await page.setViewportSize(size);
     await play.open("#/play/raft?scenario=raft-minority-writes&t=2300", { firstVisit: true });
@@ -116,7 +116,7 @@ for (const [name, size] of [
     for (const tab of ["Fencing", "Pseudocode", "Inspect"]) {
       await play.showTab(tab);
       await expect(play.tabContent).toContainText(/\w/);
-      await expect(play.clock).toBeInViewport();
+      await expect(play.playButton).toBeInViewport();
       await expect.poll(smallText, { message: tab }).toEqual([]);
     }
   });

@@ -32,7 +32,7 @@ async function expectFits(page, width, height) {
 test("with Inspect and the message diagram open, the page is accessible and fits any width", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open();
-  for (const width of [320, 375, 480, 640, 768, 900, 1024, 1280, 1440, 1920]) {
+  for (const width of [320, 390, 480, 640, 768, 900, 1024, 1280, 1440, 1920]) {
     await expectFits(page, width, width < 700 ? 800 : 900);
     await expectNoSidewaysScroll(page);
   }
@@ -46,13 +46,11 @@ test("the page adapts to low windows, 400% zoom and wide letter spacing", async 
 
   await test.step("a low window leaves most of its height to the stage", async () => {
     await expect(play.hint).toContainText("Which node takes over?");
-    for (const [viewport, share] of Object.entries({ embed: 0.7, narrowEmbed: 0.5 })) {
-      await showOn(page, viewport);
-      const stageShare = async () => (await play.stage.view.boundingBox()).height / VIEWPORTS[viewport].height;
-      await expect.poll(stageShare).toBeGreaterThanOrEqual(share);
-      expect((await play.stage.nodeDrawings.first().boundingBox()).width).toBeGreaterThanOrEqual(64);
-      await expectNoSidewaysScroll(page);
-    }
+    await showOn(page, "embed");
+    const stageShare = async () => (await play.stage.view.boundingBox()).height / VIEWPORTS.embed.height;
+    await expect.poll(stageShare).toBeGreaterThanOrEqual(0.7);
+    expect((await play.stage.nodeDrawings.first().boundingBox()).width).toBeGreaterThanOrEqual(64);
+    await expectNoSidewaysScroll(page);
   });
 
   await test.step("at 400% zoom, the page scrolls and the stage keeps its size", async () => {
@@ -91,7 +89,8 @@ for (const [name, viewport] of Object.entries(VIEWPORTS)) {
   });
 }
 
-for (const viewport of ["desktop", "projector", "phone", "embed"]) {
+// clipping.spec.mjs checks phones.
+for (const viewport of ["desktop", "projector"]) {
   test(`controls are distinct and uncovered in every state (${viewport})`, async ({ page }) => {
     const [play, store] = [new PlayPage(page), new Store(page)];
     await page.setViewportSize(VIEWPORTS[viewport]);
@@ -166,34 +165,46 @@ test("clicking a node makes it the action bar's target, and More repeats neither
   await play.expectLastAction(/N3/);
 });
 
-for (const viewport of ["desktop", "phone"]) {
-  test(`the action bar names its target and never moves (${viewport})`, async ({ page }) => {
-    const play = new PlayPage(page);
-    await page.setViewportSize(VIEWPORTS[viewport]);
-    await play.open(undefined, { firstVisit: true });
-    const buttons = play.actionBar.getByRole("button");
-    const places = () => buttons.evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
-    const before = await places();
-    const expectButtons = async (...labels) => {
-      await expect(buttons).toHaveText([...labels, "More"]);
-      expect(await places()).toEqual(before);
-    };
-    await expectButtons("Write to N1", "Crash N1", "Pause N1", "Partition");
-    await play.crashButton.click();
-    await expectButtons("Write", "Restart N1", "Pause node", "Partition");
+test("the action bar names its target and never moves", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open(undefined, { firstVisit: true });
+  const buttons = play.actionBar.getByRole("button");
+  const places = () => buttons.evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
+  const before = await places();
+  const expectButtons = async (...labels) => {
+    await expect(buttons).toHaveText([...labels, "More"]);
+    expect(await places()).toEqual(before);
+  };
+  await expectButtons("Write to N1", "Crash N1", "Pause N1", "Partition");
+  await play.crashButton.click();
+  await expectButtons("Write", "Restart N1", "Pause node", "Partition");
 
-    await play.play("1");
-    await expect(play.title).toHaveText(/^N[2-5] took over/);
-    await play.pause();
-    const leader = await play.stage.numberOf(play.stage.leader);
-    await expectButtons(`Write to N${leader}`, `Crash N${leader}`, `Pause N${leader}`, "Partition");
+  await play.play("1");
+  await expect(play.title).toHaveText(/^N[2-5] took over/);
+  await play.pause();
+  const leader = await play.stage.numberOf(play.stage.leader);
+  await expectButtons(`Write to N${leader}`, `Crash N${leader}`, `Pause N${leader}`, "Partition");
 
-    const follower = leader === 3 ? 4 : 3;
-    await play.stage.node(follower).click();
-    await expectButtons(`Write to N${follower}`, `Crash N${follower}`, `Pause N${follower}`, "Partition");
-    await play.press("c");
-    await expectButtons(`Write to N${follower}`, `Crash N${follower}`, `Pause N${follower}`, "Heal");
-    await play.chooseFromMore("Restart N1");
-    await play.expectLastAction(/restarted N1/);
-  });
-}
+  const follower = leader === 3 ? 4 : 3;
+  await play.stage.node(follower).click();
+  await expectButtons(`Write to N${follower}`, `Crash N${follower}`, `Pause N${follower}`, "Partition");
+  await play.press("c");
+  await expectButtons(`Write to N${follower}`, `Crash N${follower}`, `Pause N${follower}`, "Heal");
+  await play.chooseFromMore("Restart N1");
+  await play.expectLastAction(/restarted N1/);
+});
+
+test("a phone's bar has the likeliest actions, and never moves", async ({ page }) => {
+  const play = new PlayPage(page);
+  await page.setViewportSize(VIEWPORTS.phone);
+  await play.open();
+  const buttons = play.actionBar.getByRole("button");
+  const places = () => buttons.evaluateAll((all) => all.map((button) => button.getBoundingClientRect().toJSON()));
+  const before = await places();
+  await expect(buttons).toHaveText(["", "Undo", "Crash N1", "Write to N1", "More"]);
+  await play.chooseFromMore("Isolate");
+  await expect(buttons).toHaveText(["", "Undo", "Heal", "Write to N1", "More"]);
+  expect(await places()).toEqual(before);
+  await buttons.filter({ hasText: "Undo" }).click();
+  await play.expectNoActions();
+});

@@ -11,9 +11,9 @@ test("a Zab election shows each vote, each zxid and the deciding comparison", as
   await play.open("#/play/zab?seed=1&t=150", { firstVisit: true });
   await expect(play.headline).toContainText("The servers vote for the newest log, then the highest ID");
   await expect(stage.boxes).toHaveAccessibleName(/N5 > N4/);
+  await expect(stage.labels.filter({ hasText: "for N5" })).toHaveCount(4);
   for (const viewport of ["desktop", "phone"]) {
     await showOn(page, viewport);
-    await expect(stage.labels.filter({ hasText: "for N5" })).toHaveCount(4);
     await expect(stage.nodeDrawings.filter({ hasText: "(0,0)" })).toHaveCount(5);
   }
 });
@@ -106,6 +106,8 @@ test("the legend is fixed, and other messages give their names on hover and focu
   await page.mouse.move(x, y);
   await expect(stage.messageName).toHaveText(/^RequestVote from/);
   await showOn(page, "phone");
+  await expect(play.headline.locator(".inline-mark:visible")).toHaveText(["Vote request", "Vote"]);
+  await play.chooseFromMore("Legend");
   await expect(stage.legend.getByRole("listitem")).toHaveText(entries);
 });
 

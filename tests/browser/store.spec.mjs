@@ -163,11 +163,9 @@ test.describe("on a phone", () => {
   test.use({ viewport: VIEWPORTS.phone });
 
   test("the stage shows the store, and the ledger opens below it", async ({ page }) => {
-    const { store } = await open(page, "#/play/raft?scenario=raft-minority-writes&fencing=on&t=1750", {
-      firstVisit: true,
-    });
+    const { play, store } = await open(page, "#/play/raft?scenario=raft-minority-writes&fencing=on&t=1750");
     await expect(store.card).toContainText("Rejected N1's sale of seat 6");
-    await store.open();
+    await play.showTab("Fencing");
     await store.writes.nth(1).scrollIntoViewIfNeeded();
     await expect(store.writes.nth(1)).toBeInViewport();
     await expect(store.card).toBeInViewport();
@@ -175,7 +173,8 @@ test.describe("on a phone", () => {
 
   test("the Fencing tab adds a store, turns fencing on and removes the store", async ({ page }) => {
     const { play, store } = await open(page, undefined, { firstVisit: true });
-    await store.add("Job scheduler");
+    await play.showTab("Fencing");
+    await store.panel.getByRole("button", { name: "Job scheduler" }).click();
     await expect(store.card).toBeVisible();
     await store.fencingSwitch.check();
     await play.expectLastAction(/fencing/i);

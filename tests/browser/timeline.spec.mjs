@@ -69,8 +69,7 @@ test("one finger seeks and two fingers zoom", async ({ page, context }) => {
   await cdp.send("Emulation.setTouchEmulationEnabled", { enabled: true, maxTouchPoints: 2 });
   await page.setViewportSize(VIEWPORTS.phone);
   await play.open("#/play/ring?t=3s");
-  // On a phone, an open side panel takes the diagram's place.
-  await play.tab("Inspect").click();
+  await play.moreButton.click();
   await play.timeline.slider.hover({ trial: true });
   const origin = await play.timeline.point(0, -10);
   const touch = (type, ...offsets) => {

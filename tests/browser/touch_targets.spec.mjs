@@ -1,7 +1,7 @@
 // The controls on a phone are large enough to tap.
 import { smallTouchTargets } from "./pages/measurements.mjs";
 import { PlayPage } from "./pages/play.mjs";
-import { VIEWPORTS } from "./support/screens.mjs";
+import { VIEWPORTS, expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
 test.describe("on a phone", () => {
@@ -18,7 +18,7 @@ test.describe("on a phone", () => {
     const play = new PlayPage(page);
     await play.open();
     await play.stage.node(2).tap();
-    await tapLargeTarget(play.crashButton);
+    await tapLargeTarget(play.menuItem("Crash"));
     await expect(play.stage.crashedNodes).toHaveCount(1);
     await play.expectLastAction(/crashed N2/);
 
@@ -40,19 +40,31 @@ test.describe("on a phone", () => {
     await play.expectPlaying();
   });
 
-  test("the tabs and the menus offer every control at a touch-friendly size", async ({ page }) => {
+  test("every menu and panel opens within two taps, and has touch-friendly controls", async ({ page }) => {
     const play = new PlayPage(page);
     await play.open(undefined, { firstVisit: true });
     const expectLargeTargets = (message) => expect.poll(() => smallTouchTargets(page), { message }).toEqual([]);
-    for (const opener of [play.algorithmPicker, play.clusterPicker, play.moreButton]) {
+    for (const opener of [play.algorithmPicker, play.menuButton, play.moreButton]) {
       await opener.tap();
       await expect(play.menu).toBeVisible();
+      await expect(play.menu.locator(".submenu")).toHaveCount(0);
       await expectLargeTargets(await opener.textContent());
+      await expectAccessible(page);
       await play.press("Escape");
+      await expect(opener).toBeFocused();
+    }
+    for (const [item, menu] of Object.entries({ "5 nodes": "Cluster", Timeout: "Timeout", Legend: "Legend" })) {
+      await play.moreButton.tap();
+      await play.menuItem(item).tap();
+      await expect(play.menu).toHaveAccessibleName(menu);
+      await expectLargeTargets(menu);
+      await play.closeSheetButton.tap();
+      await expect(play.moreButton).toBeFocused();
     }
     for (const name of ["Fencing", "Inspect"]) {
-      await play.tab(name).tap();
+      await play.showTab(name);
       await expect(play.tabContent).toContainText(/\w/);
+      await expect(play.tabContent).toBeFocused();
       await expectLargeTargets(name);
     }
     await play.nodeTableButton("N2").tap();

@@ -1,7 +1,7 @@
 // Play follows a write from the client to its commit.
 import { PlayPage } from "./pages/play.mjs";
 import { playUntil } from "./support/playback.mjs";
-import { checkScreens } from "./support/screens.mjs";
+import { checkScreens, showOn } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
 test("the tour writes on both sides of a partition, and healing replaces one value", async ({ page }) => {
@@ -23,11 +23,13 @@ test("the tour writes on both sides of a partition, and healing replaces one val
   const check = async ({ viewport }) => {
     await expect(stage.client).toBeInViewport({ ratio: 0.99 });
     for (const button of await play.writeButtons.all()) await expect(button).toBeInViewport({ ratio: 0.99 });
-    if (/embed/i.test(viewport)) return;
+    // The small sizes have the legend in More.
+    if (/embed|phone/i.test(viewport)) return;
     for (const name of ["Network partition", "Not known to be committed"])
       await expect(stage.legend.getByText(name)).toBeInViewport({ ratio: 0.95 });
   };
   await checkScreens(page, { check });
+  await showOn(page, "desktop");
 
   await play.healButton.click();
   await play.play();

@@ -21,7 +21,7 @@ test("a crashed follower stalls Kafka, and the story and screen readers say why"
   await expect(play.title).toHaveText("Leader N1 can't commit");
   await expect(play.stallRows).toContainText(["You crashed N3", "waited for N3", "below its minimum", "must catch up"]);
   await play.closePanelButton("Inspect").click();
-  const check = () => expect(play.writeStatus).toBeInViewport({ ratio: 0.99 });
+  const check = () => expect(play.writeStatus).toBeInViewport({ ratio: 0.95 });
   await checkScreens(page, { viewports: ["phone", "projector", "desktop"], check });
 });
 

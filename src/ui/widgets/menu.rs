@@ -120,7 +120,7 @@ pub fn Popup(
             node_ref=menu
             class=format!("menu {class}")
             class:sheet=is_sheet
-            role="group"
+            role=if is_sheet && has_backdrop { "dialog" } else { "group" }
             aria-label=label
             tabindex="-1"
             on:keydown=on_key

@@ -16,7 +16,7 @@ export class ClusterSetup {
   region = (name) => this.play.stage.view.getByRole("button", { name, exact: true });
 
   async open() {
-    await this.play.clusterPicker.click();
+    await this.play.openClusterMenu();
     await this.play.menuItem("Set up the cluster").click();
   }
 

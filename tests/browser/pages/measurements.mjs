@@ -31,6 +31,8 @@ export function coveredControls(root) {
   return root.locator(CONTROLS).evaluateAll((controls) => {
     if (controls.length < 5) return ["There are too few controls to check."];
     const isCovered = (control) => {
+      // On a phone, the page's heading stays below a panel that covers it.
+      if (control.matches("h1 .word")) return false;
       // The contents of panels and menus may be scrolled out of view.
       if (control.closest(".side-panel,.menu")) control.scrollIntoView({ block: "nearest" });
       const box = control.getClientRects()[0];

@@ -27,6 +27,7 @@ export class PlayPage {
     /** Whichever menu is open. */
     this.menu = root.locator(".menu");
     this.menuItems = this.menu.locator(".menu-item:visible");
+    this.closeSheetButton = button(this.menu, "Close");
     this.themeButton = root.getByRole("button", { name: /^Theme: / });
     this.loadError = root.locator(".load-error");
 
@@ -196,7 +197,7 @@ export class PlayPage {
 
   /** The simulated time in milliseconds. */
   async time() {
-    return Number((await this.clock.textContent()).replace(/\D/g, ""));
+    return Number((await this.withTimeline(() => this.clock.textContent())).replace(/\D/g, ""));
   }
 
   /** A retrying assertion on the simulated time: `await play.expectTime().toBe(250)`. */
@@ -204,15 +205,17 @@ export class PlayPage {
     return expect.poll(() => this.time(), { message });
   }
 
-  async seek(ms) {
-    await this.clockButton.click();
-    await this.root.getByLabel("Time to jump to, in milliseconds").fill(String(ms));
-    await this.press("Enter");
+  seek(ms) {
+    return this.withTimeline(async () => {
+      await this.clockButton.click();
+      await this.root.getByLabel("Time to jump to, in milliseconds").fill(String(ms));
+      await this.press("Enter");
+    });
   }
 
   /** Starts playback unless it is running. `speed` is a label of the Speed list, such as "1/2", without the multiplication sign. */
   async play(speed) {
-    if (speed) await this.speed.selectOption({ label: `${speed}×` });
+    if (speed) await this.withTimeline(() => this.speed.selectOption({ label: `${speed}×` }));
     if ((await this.playButton.getAttribute("aria-label")) === "Play") await this.playButton.click();
   }
 
@@ -297,8 +300,31 @@ export class PlayPage {
     await this.scenario.selectOption(id);
   }
 
+  /** Whether the page has the phone layout, in which More has the timeline, the cluster's settings and the tabs. */
+  isPhone = () => this.root.locator(".play > .site-header > nav:not(:visible)").count().then(Boolean);
+
+  /** Opens the menu with the cluster's size and layout. */
+  async openClusterMenu() {
+    if (await this.isPhone()) return this.chooseFromMore(/^\d+ (nodes?|regions)$/);
+    await this.clusterPicker.click();
+  }
+
+  /** Runs `use` with the timeline in view. */
+  async withTimeline(use) {
+    if (!(await this.isPhone()) || (await this.speed.isVisible())) return use();
+    await this.moreButton.click();
+    const result = await use();
+    await this.closeSheetButton.click();
+    return result;
+  }
+
   /** Opens a tab of the side panel, unless it is open. */
   async showTab(name) {
+    if (await this.isPhone()) {
+      await this.moreButton.click();
+      const isOpen = (await this.menuItem(name).first().getAttribute("aria-pressed")) === "true";
+      return (isOpen ? this.closeSheetButton : this.menuItem(name).first()).click();
+    }
     if ((await this.tab(name).getAttribute("aria-expanded")) !== "true") await this.tab(name).click();
     await expect(this.tab(name)).toHaveAttribute("aria-expanded", "true");
   }

@@ -17,7 +17,7 @@ export class StepsPage extends PlayPage {
 
   async start(route) {
     await this.open(route, { firstVisit: true });
-    await this.speed.selectOption({ label: "Step by step" });
+    await this.withTimeline(() => this.speed.selectOption({ label: "Step by step" }));
     await this.list.waitFor();
   }
 

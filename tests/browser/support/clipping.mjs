@@ -142,7 +142,9 @@ function findInPage(within) {
   }
 
   function checkMainButton(controls) {
-    const primaries = controls.filter((control) => control.matches(".btn.primary:not(dialog *), .dialog-foot .primary"));
+    const primaries = controls.filter((control) =>
+      control.matches(".btn.primary:not(dialog *), .dialog-foot .primary"),
+    );
     const isPinned = (control) => selfAndAncestors(control).some((element) => styleOf(element).position === "sticky");
     const isInScroller = (control) => containersOf(control).some(scrolls) && !isPinned(control);
     if (primaries.length > 0 && primaries.every(isInScroller)) report(primaries[0], "is the main button, but scrolls");
@@ -213,8 +215,8 @@ function findInPage(within) {
     );
     for (const control of controls) {
       const partInView = checkEdges(control);
-      // The box of a link that wraps includes its neighbors.
-      if (control.getClientRects().length === 1) checkCover(control, partInView);
+      // The box of a link that wraps includes its neighbors. The page's heading stays below a panel that covers it.
+      if (control.getClientRects().length === 1 && !control.matches("h1 .word")) checkCover(control, partInView);
       checkHeight(control);
     }
     checkMainButton(controls);
