@@ -83,6 +83,7 @@ learn-try-it-yourself = Selbst ausprobieren
 learn-back-to-lesson = Zurück zur Lektion
 learn-sources-label = Quellen:{" "}
 learn-simulation = Simulation
+learn-panels = Ansicht
 learn-show-simulation = Simulation einblenden
 learn-hide-simulation = Simulation ausblenden
 

@@ -83,6 +83,7 @@ learn-try-it-yourself = Try it yourself
 learn-back-to-lesson = Back to the lesson
 learn-sources-label = Sources:{" "}
 learn-simulation = Simulation
+learn-panels = Panels
 learn-show-simulation = Show the simulation
 learn-hide-simulation = Hide the simulation
 

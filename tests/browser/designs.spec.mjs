@@ -2,13 +2,13 @@
 import { DesignPage } from "./pages/designs.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { openApp } from "./support/app.mjs";
+import { PHONES } from "./support/clipping.mjs";
 import { goToRoute } from "./support/navigation.mjs";
 import { readRepoFile } from "./support/repo.mjs";
 import { expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
 const DATABASE = "#/learn/interview/mock/fail-over";
-const PHONE = { width: 375, height: 812 };
 
 test("a walkthrough keeps its place, choices and marks after Back and a reload", async ({ page }) => {
   await openApp(page, DATABASE);
@@ -73,7 +73,7 @@ test("an answer can wait behind the clock", async ({ page }) => {
 });
 
 test("on a phone, an option plays one caption at a time, and then shows every result", async ({ page }) => {
-  await page.setViewportSize(PHONE);
+  await page.setViewportSize(PHONES.portrait);
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await openApp(page, `${DATABASE}?part=1&screen=choose`);
   const design = new DesignPage(page);
@@ -91,33 +91,30 @@ test("on a phone, an option plays one caption at a time, and then shows every re
   await expectAccessible(page);
 });
 
-for (const viewport of [PHONE, { width: 1280, height: 800 }]) {
-  test(`every screen of every part fits at ${viewport.width}x${viewport.height}`, async ({ page }) => {
-    test.slow();
-    await page.setViewportSize(viewport);
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await openApp(page, "#/learn/interview");
-    const design = new DesignPage(page);
-    for (const { id, parts, title } of JSON.parse(readRepoFile("assets/interview/index.en.json")).mocks) {
-      await goToRoute(page, `#/learn/interview/mock/${id}`);
-      await expect(design.title).toHaveText(title);
-      const answers = JSON.parse(readRepoFile(`assets/designs/${id}.en.json`)).parts;
-      for (let part = 0; part < parts; part++) {
-        const fits = (screen) => expect.poll(() => design.overflow(), `${id} ${part + 1} ${screen}`).toBe(0);
-        await design.advance.click();
-        await expect(design.options.first()).toBeVisible();
-        await fits("Choose");
-        // A wrong choice adds a line to the later parts.
-        await design.options.nth(answers[part].options.findIndex(({ id }) => id !== answers[part].answer)).click();
-        await expect(design.results.first()).toBeVisible();
-        await fits("Watch");
-        await design.advance.click();
-        await expect(design.modelAnswer).toBeVisible();
-        await fits("Say it");
-      }
+test("every screen of every part fits on a laptop", async ({ page }) => {
+  test.slow();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openApp(page, "#/learn/interview");
+  const design = new DesignPage(page);
+  for (const { id, parts, title } of JSON.parse(readRepoFile("assets/interview/index.en.json")).mocks) {
+    await goToRoute(page, `#/learn/interview/mock/${id}`);
+    await expect(design.title).toHaveText(title);
+    const answers = JSON.parse(readRepoFile(`assets/designs/${id}.en.json`)).parts;
+    for (let part = 0; part < parts; part++) {
+      const fits = (screen) => expect.poll(() => design.overflow(), `${id} ${part + 1} ${screen}`).toBe(0);
+      await design.advance.click();
+      await expect(design.options.first()).toBeVisible();
+      await fits("Choose");
+      // A wrong choice adds a line to the later parts.
+      await design.options.nth(answers[part].options.findIndex(({ id }) => id !== answers[part].answer)).click();
+      await expect(design.results.first()).toBeVisible();
+      await fits("Watch");
+      await design.advance.click();
+      await expect(design.modelAnswer).toBeVisible();
+      await fits("Say it");
     }
-  });
-}
+  }
+});
 
 test("Redis's replica and Redlock's masters appear in their box", async ({ page }) => {
   await openApp(page, "#/learn/interview/mock/lock-service?part=1&screen=choose");
@@ -129,7 +126,7 @@ test("Redis's replica and Redlock's masters appear in their box", async ({ page 
 });
 
 test("other pages draw their own systems after a walkthrough was left while it played", async ({ page }) => {
-  await page.setViewportSize(PHONE);
+  await page.setViewportSize(PHONES.portrait);
   await openApp(page, `${DATABASE}?part=1&screen=choose`);
   const design = new DesignPage(page);
   await design.options.first().click();

@@ -5,7 +5,7 @@ import { openApp } from "./support/app.mjs";
 import { goToRoute, presetStorage } from "./support/navigation.mjs";
 import { playUntil } from "./support/playback.mjs";
 import { readRepoFile } from "./support/repo.mjs";
-import { checkScreens, showOn, VIEWPORTS } from "./support/screens.mjs";
+import { checkScreens, VIEWPORTS } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
 
 test("Learn loads on demand from Play, lists lessons with thumbnails and links back", async ({ page, requests }) => {
@@ -116,12 +116,6 @@ test("the main button in practice reveals the result before it moves on", async 
   await practice.algorithm.selectOption("lease");
   await expect(practice.caption).toContainText("Lease:");
   await checkScreens(page);
-  await showOn(page, "phone");
-  const [last, button] = await Promise.all([
-    practice.choices.last().boundingBox(),
-    practice.nextQuestion.boundingBox(),
-  ]);
-  expect(last.y + last.height, "every option is above the bottom bar").toBeLessThan(button.y);
   await practice.answerAndClick(practice.nextQuestion);
   await expect(practice.feedback).toBeVisible();
   await expect(practice.score).toContainText("of 1 correct");

@@ -81,20 +81,21 @@ test("Replay, the scrubber and Space control a step, and its text follows", asyn
 
 test("a question leaves the stage its size, and its answer retires the caption", async ({ page }) => {
   const lesson = await openLesson(page, "split-vote/1");
+  const picture = page.locator(".stage");
   for (const viewport of [VIEWPORTS.desktop, VIEWPORTS.phone]) {
     await page.setViewportSize(viewport);
     await goToRoute(page, "#/learn/split-vote/1");
     await lesson.expectStep(1);
-    const stage = await lesson.simulation.boundingBox();
+    const stage = await picture.boundingBox();
     await goToRoute(page, "#/learn/split-vote/2");
-    await expect(lesson.choices.last()).toBeInViewport();
+    await expect(lesson.choices.first()).toBeInViewport();
     await expect(lesson.caption).toContainText("term 1");
-    expect(await lesson.simulation.boundingBox()).toEqual(stage);
+    expect(await picture.boundingBox()).toEqual(stage);
     await lesson.answerAndClick(lesson.skip);
     await expect(lesson.feedback).toBeInViewport();
     await expect(page, "skipping the wait stays on the step").toHaveURL(/split-vote\/2$/);
     await expect(lesson.caption).toBeHidden();
-    expect(await lesson.simulation.boundingBox()).toEqual(stage);
+    expect(await picture.boundingBox()).toEqual(stage);
   }
 });
 

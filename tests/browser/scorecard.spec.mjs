@@ -2,6 +2,7 @@
 import { ScorecardPage } from "./pages/designs.mjs";
 import { TeachersPage } from "./pages/teaching.mjs";
 import { openApp } from "./support/app.mjs";
+import { PHONES } from "./support/clipping.mjs";
 import { goToRoute } from "./support/navigation.mjs";
 import { openOfflineExport } from "./support/offline_export.mjs";
 import { expectAccessible, expectNoSidewaysScroll } from "./support/screens.mjs";
@@ -92,7 +93,7 @@ test("an unknown value is reported as text, and a rejected one is disabled with 
 });
 
 test("on a phone, the verdict stays in view, and a failure opens on a tap", async ({ page }) => {
-  await page.setViewportSize({ width: 375, height: 812 });
+  await page.setViewportSize(PHONES.portrait);
   await openApp(page, scorecard("fail-over", BLIND));
   const card = new ScorecardPage(page);
   await card.settled();

@@ -19,6 +19,8 @@ use conclave_engine::sim::{DisplayValue, ProcessId, Status, SubtitleKind, TimerP
 use conclave_text::{sentence_case, t};
 
 const ORIGIN: Point = Point::new(0.0, 0.0);
+const MIN_RADIUS_FOR_ROLE_PX: f64 = 25.0;
+const MIN_RADIUS_FOR_LONG_NAME_AND_TERM_PX: f64 = 38.0;
 
 /// The drawing of one process. Its marks are relative to the center of its place.
 #[derive(Clone, PartialEq, Debug)]
@@ -194,13 +196,9 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
         Look::Down => ("st-muted", "st-muted"),
         Look::Plain | Look::Candidate => ("st-ink", "st-muted"),
     };
-    let width_at = |y: f64, font: Font| {
-        let depth = y.abs() + 0.3 * font.size;
-        2.0 * (radius * radius - depth * depth).max(0.0).sqrt()
-            - if radius < 16.0 { 1.0 } else { (0.3 * radius - 5.0).max(4.0) }
-    };
+    let width_at = |y: f64, font: Font| inner_width(radius, y, font);
     let mut rows: Vec<(Vec<String>, Font, &'static str)> = Vec::new();
-    if !context.layout.arrangement.is_crowded() && radius >= 25.0 {
+    if !context.layout.arrangement.is_crowded() && radius >= MIN_RADIUS_FOR_ROLE_PX {
         let words = role_words(context, node, look);
         // A late writer's subtitle belongs to the role that it has taken since.
         let has_subtitle = node.subtitle_kind != SubtitleKind::Role
@@ -209,7 +207,8 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
         // A figure has no tooltip for the term, so it packs its lines more tightly if the name still fits.
         let has_short_name = || Font::bold(MIN_FONT_PX).width(&context.name(place.process)) <= 1.35 * radius;
         // A system's captions and boxes call a node by its name, so that matters more than its term.
-        let min_radius = if context.layout.is_fixed() && !has_short_name() { 38.0 } else { 31.0 };
+        let min_radius =
+            if context.layout.is_fixed() && !has_short_name() { MIN_RADIUS_FOR_LONG_NAME_AND_TERM_PX } else { 31.0 };
         let has_room = radius >= min_radius || context.options.is_figure && radius >= 27.0 && has_short_name();
         let has_term = context.shows(StageLayer::Terms) && has_subtitle && (has_room || words.is_empty());
         let subtitles = if has_term { subtitles(context, node) } else { Vec::new() };
@@ -239,13 +238,12 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
         rows.truncate(usize::from(radius >= 31.0));
         rows.insert(0, (vec![t!("stage-node-id", id), id], Font::bold((0.3 * radius).max(MIN_FONT_PX)), strong));
     }
-    let step = (0.37 * radius).max(13.5);
-    let name_y = |rows: usize| [0.0, -0.5 * step, -1.05 * step][rows];
+    let step = row_step(radius);
     // A row that doesn't fit gives its place to the others.
     let mut marks = Vec::new();
     while marks.len() < rows.len() {
         let (choices, font, class) = &rows[marks.len()];
-        let y = name_y(rows.len()) + 1.1 * step + (step - 1.0) * marks.len() as f64;
+        let y = name_y(radius, rows.len()) + 1.1 * step + (step - 1.0) * marks.len() as f64;
         let fit = |font: Font| font.pick_or_shrink(choices, width_at(y, font) + scallops);
         match fit(*font).or_else(|| fit(Font::regular(MIN_FONT_PX))) {
             Some((font, text)) => marks.push(Mark::Text(font.label(text, Point::new(0.0, y), Anchor::Middle, class))),
@@ -256,10 +254,40 @@ fn inner_text(context: Context, node: &NodeModel, place: &Place, look: Look, tal
         }
     }
     let name_size = if rows.is_empty() { 0.72 * radius } else { (0.44 * radius).max(15.0) }.clamp(MIN_FONT_PX, 22.0);
-    let name_y = name_y(rows.len());
+    let name_y = name_y(radius, rows.len());
+    let name = if context.layout.has_names_below { node_number(&name, place.process) } else { name };
     let (font, name) = fit_name(name, place.process, name_size, |font| width_at(name_y, font));
     marks.push(Mark::Text(font.label(name, Point::new(0.0, name_y), Anchor::Middle, strong)));
     marks
+}
+
+/// The width of a line of text at `y` inside a node.
+fn inner_width(radius: f64, y: f64, font: Font) -> f64 {
+    let depth = y.abs() + 0.3 * font.size;
+    let margin = if radius < 16.0 { 1.0 } else { (0.3 * radius - 5.0).max(4.0) };
+    2.0 * (radius * radius - depth * depth).max(0.0).sqrt() - margin
+}
+
+fn row_step(radius: f64) -> f64 {
+    (0.37 * radius).max(13.5)
+}
+
+/// Where the name is if `rows` more lines follow it.
+fn name_y(radius: f64, rows: usize) -> f64 {
+    [0.0, -0.5, -1.05][rows] * row_step(radius)
+}
+
+/// Whether a node in a fixed layout has room for all of `name`.
+pub(super) fn holds_name(radius: f64, name: &str) -> bool {
+    let rows = [MIN_RADIUS_FOR_ROLE_PX, MIN_RADIUS_FOR_LONG_NAME_AND_TERM_PX].iter().filter(|&&min| radius >= min);
+    let font = Font::bold(MIN_FONT_PX);
+    font.width(name) <= inner_width(radius, name_y(radius, rows.count()), font)
+}
+
+/// The number that a name ends in, or else the number of its process.
+fn node_number(name: &str, process: ProcessId) -> String {
+    let digits = trailing_digits(name);
+    if digits.is_empty() { process.number().to_string() } else { digits.to_owned() }
 }
 
 fn trailing_digits(name: &str) -> &str {
@@ -270,8 +298,7 @@ fn trailing_digits(name: &str) -> &str {
 fn fit_name(name: String, process: ProcessId, size: f64, width: impl Fn(Font) -> f64) -> (Font, String) {
     let size = (size * width(Font::bold(size)) / Font::bold(size).width(&name)).clamp(MIN_FONT_PX, size);
     let font = Font::bold(size);
-    let number = trailing_digits(&name).to_owned();
-    let number = if number.is_empty() { process.number().to_string() } else { number };
+    let number = node_number(&name, process);
     let mut choices: Vec<String> = (if name.is_ascii() { 4 } else { 3 }..name.chars().count().min(16))
         .rev()
         .map(|count| truncate_start(&name, count))

@@ -9,10 +9,13 @@ use conclave_render::figure::{FIGURE_WIDTH_PX, FigureStage, NARROW_FIGURE_WIDTH_
 use conclave_render::picture::{Boxes, Picture, ServiceInterior, StageOptions, StageState, SystemView, labels_in};
 use conclave_test_support::scenario_run::open_document;
 use conclave_test_support::{repo, sweep};
-use conclave_text::t;
+use conclave_text::{Names, t};
 
-/// A design's stage in windows of 375 x 812, 640 x 400, 1024 x 640 and 1280 x 800.
-const WINDOW_SIZES: [(f64, f64); 4] = [(375.0, 357.0), (340.0, 340.0), (640.0, 540.0), (860.0, 700.0)];
+/// A design's stage in windows of 390 x 664, 1024 x 640 and 1280 x 800.
+const ROOMY_SIZES: [(f64, f64); 3] = [(390.0, 312.0), (640.0, 540.0), (860.0, 700.0)];
+/// Also in windows of 360 x 560, 664 x 340 and 640 x 400, where the service may have no room for its countdown.
+const WINDOW_SIZES: [(f64, f64); 6] =
+    [ROOMY_SIZES[0], ROOMY_SIZES[1], ROOMY_SIZES[2], (360.0, 290.0), (344.0, 295.0), (340.0, 355.0)];
 
 const CLUSTERS: [&str; 7] = [
     "algorithm: lease, settings: { preset: patroni }",
@@ -25,7 +28,7 @@ const CLUSTERS: [&str; 7] = [
 ];
 
 impl Sweep {
-    /// Every beat has the fixed layout, and none of its text is shortened.
+    /// Every beat has the fixed layout, and none of its text or names is shortened.
     pub fn check_designs(&mut self) {
         for id in ["fail-over", "scheduler", "lock-service", "kafka"] {
             let design = Design::parse(&repo::read(&format!("assets/designs/{id}.en.json"))).unwrap();
@@ -59,7 +62,7 @@ impl Sweep {
             let mut player = Player::without_timeline(trial.recording).unwrap();
             for stop in trial.beats.iter().chain([&trial.end]) {
                 player.advance(stop.at - player.now());
-                for picture in self.check_beat(&format!("{service:?}"), &player, &WINDOW_SIZES, service) {
+                for picture in self.check_beat(&format!("{service:?}"), &player, &ROOMY_SIZES, service) {
                     let labels = labels_in(&picture.hub);
                     let has = |text: &str| labels.iter().any(|label| label.text == text);
                     let holders = ["worker-1", "worker-2"].map(|node| t!("stage-lease-held", node));
@@ -133,7 +136,7 @@ impl Sweep {
         sizes: &[(f64, f64)],
         service: ServiceInterior,
     ) -> Vec<Picture> {
-        let system = SystemView { service, ..SystemView::default() };
+        let system = SystemView { service, ..SystemView::responsive() };
         let options = StageOptions { boxes: Boxes::ALL, system, ..StageOptions::default() };
         self.check(run, player.sim(), sizes, &options);
         let mut pictures = Vec::new();
@@ -145,6 +148,13 @@ impl Sweep {
                 [&picture.system, &picture.store, &picture.backdrop].into_iter().flat_map(|marks| labels_in(marks));
             let shortened = labels.filter(|label| label.text.contains('…'));
             self.problems.extend(shortened.map(|label| format!("{:?} is shortened: {run}, {width}", label.text)));
+            for node in &picture.nodes {
+                let name = Names::from_sim(player.sim()).of(node.place.process);
+                let mut labels = labels_in(&node.text).into_iter().chain(labels_in(&picture.system));
+                if !labels.any(|label| label.text == name) {
+                    self.problems.push(format!("{name} lacks its whole name: {run}, {width}"));
+                }
+            }
             pictures.push(picture);
         }
         pictures

@@ -21,6 +21,7 @@ mod interview;
 mod lesson;
 pub mod page;
 mod passage;
+mod phone_controls;
 mod practice;
 mod real_systems;
 mod review;

@@ -30,6 +30,7 @@ use super::teachers::LazyTeachersPage;
 use super::trainer::backup::UnsavedWarning;
 use super::trainer::page::TrainerPage;
 use crate::ui::browser::loading::chunk_macro::chunk;
+use crate::ui::browser::media::is_phone_width;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::counterexamples::dialog_state::RulesDialogState;
 use crate::ui::features::header::site_header::SiteHeader;
@@ -47,6 +48,7 @@ use crate::ui::widgets::glossary_tooltips::GlossaryTooltips;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_formats::Setup;
 use conclave_formats::url::{LearnPage, ViewOptions};
+use conclave_render::picture::SystemView;
 use conclave_state::lesson::LessonMode;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -89,6 +91,10 @@ fn LearnApp() -> impl IntoView {
         if location.with(|page| !page.has_stage() || page.has_inline_stage()) {
             session.pause();
         }
+        // On a phone, a panel would cover the new page's text.
+        if is_phone_width() {
+            overlays.panels.close_tab();
+        }
         player.reset();
         session.announcer().clear();
     });
@@ -100,6 +106,7 @@ fn LearnApp() -> impl IntoView {
     Effect::new(move |_| overlays.offers_settings.set(!matches!(*location.read(), LearnPage::MockInterview(_))));
     let stage = StageCollapse::provide(location);
     let signals = StageSignals::new();
+    signals.system.set(SystemView::responsive());
     let render_page = move |page| match page {
         LearnPage::Index => view! { <IndexPage/> }.into_any(),
         LearnPage::Lesson(id) => view! { <LessonPage id player route locked/> }.into_any(),
@@ -142,6 +149,9 @@ fn LearnApp() -> impl IntoView {
     let has_stage = Memo::new(move |_| route.read().has_stage());
     let has_inline_stage = Memo::new(move |_| location.with(LearnPage::has_inline_stage));
     let layout = move || if has_stage.get() && !has_inline_stage.get() { "walk" } else { "paper" };
+    let is_projecting = Memo::new(move |_| preferences.presentation.get() && has_stage.get());
+    // Presentation mode and Step by step have layouts of their own.
+    let is_framed = move || !is_projecting.get() && !session.stepping().get();
     let track_text = move || {
         session.headline().track();
         player.track_position();
@@ -152,7 +162,8 @@ fn LearnApp() -> impl IntoView {
             id="learn"
             data-shape=layout
             data-controls=move || route.with(|route| route.view.controls.name())
-            class:projecting=move || preferences.presentation.get() && has_stage.get()
+            class:projecting=is_projecting
+            class:framed=is_framed
             class:in-lesson=is_lesson
             class:has-system=has_system
             class:in-design=is_design

@@ -4,8 +4,10 @@ use super::exercises::toolbar::LearnActionBar;
 use super::lesson::player::LessonPlayer;
 use super::lesson::step_navigation::FreePlayButton;
 use super::lesson::step_scrubber::StepScrubber;
+use super::phone_controls::PhoneControls;
 use super::steps::LearnSteps;
 use crate::ui::browser::history;
+use crate::ui::browser::media::is_phone_width;
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
@@ -15,7 +17,7 @@ use crate::ui::features::stage::StageSignals;
 use crate::ui::features::stage::session_stage::{SessionStage, StageMode};
 use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
-use conclave_render::picture::BoardTopic;
+use conclave_render::picture::{BoardTopic, SystemView};
 use conclave_state::lesson::LessonMode;
 use conclave_text::t;
 use leptos::prelude::*;
@@ -24,7 +26,11 @@ use leptos::prelude::*;
 #[component]
 pub fn InlineStage(player: LessonPlayer) -> impl IntoView {
     let locked = history::current_route().view.locked;
-    view! { <StagePane signals=StageSignals::new() player locked hides_headline=true.into() has_stage=true/> }
+    let signals = StageSignals::new();
+    if is_phone_width() {
+        signals.system.set(SystemView::responsive());
+    }
+    view! { <StagePane signals player locked hides_headline=true.into() has_stage=true/> }
 }
 
 #[component]
@@ -83,6 +89,7 @@ pub fn StagePane(
                 <Show when=move || show_fast_forward.get()><FastForwardIndicator sessions=vec![session]/></Show>
             </TimelineBar>
         </div>
+        <Show when=is_free_play><PhoneControls session/></Show>
     }
 }
 

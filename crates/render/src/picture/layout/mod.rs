@@ -111,6 +111,8 @@ pub struct StageLayout {
     pub walls: Vec<f64>,
     /// In a fixed layout, every route that exists, from the lower process to the higher one.
     pub(super) fixed_routes: Option<Vec<((ProcessId, ProcessId), Route)>>,
+    /// Whether a fixed layout has the names below the nodes, which then show only their numbers.
+    pub(super) has_names_below: bool,
     hub_group: Option<usize>,
     label_room: LabelRoom,
     /// False if even the smallest nodes are too close to each other.

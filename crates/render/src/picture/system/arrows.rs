@@ -1,7 +1,7 @@
 //! Draws what flows between a system's nodes and boxes.
 
 use super::SystemPart;
-use super::plan::Plan;
+use super::plan::{Plan, Seat};
 use crate::anchor::Anchor;
 use crate::model::{LinkModel, Point, Rect};
 use crate::picture::links::{flow_arrow, link_view};
@@ -116,7 +116,7 @@ fn place_labels(context: Context, plan: &Plan, drawn: &[(Route, Note)]) -> Vec<L
         let is_free = |label: &Label| {
             let bounds = label.bounds().inflate(1.5);
             let taken = plan.boxes.iter().map(|&(_, rect)| rect).chain(labels.iter().map(Label::bounds));
-            let captions = plan.seats.iter().map(|seat| Rect { h: seat.panel.bottom() - seat.label.y, ..seat.label });
+            let captions = plan.seats.iter().map(Seat::captions);
             context.layout.bounds.contains(bounds)
                 && !taken.chain(captions).any(|rect| rect.intersects(bounds))
                 && !plan.seats.iter().any(|seat| bounds.intersects_circle(seat.center, plan.radius + 2.0))

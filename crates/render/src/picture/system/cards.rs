@@ -1,7 +1,7 @@
 //! Draws a system's boxes, and the panels behind its nodes.
 
 use super::SystemPart;
-use super::plan::{Plan, SITE_TITLE_PX};
+use super::plan::{Plan, SITE_TITLE_PX, Seat};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect};
 use crate::picture::hub_card::service_name;
@@ -57,6 +57,15 @@ pub(super) fn fitted(
     let (font, text) =
         font.pick_or_shrink(choices, width).unwrap_or_else(|| (smallest, smallest.pick_or_shorten(choices, width)));
     Mark::Text(font.label(text, at, anchor, class))
+}
+
+/// The names that are too long for their nodes.
+pub(super) fn names(context: Context, plan: &Plan) -> Vec<Mark> {
+    let name = |seat: &Seat| {
+        let row = seat.name?;
+        Some(fitted(Font::bold(13.0), &[context.name(seat.node)], row.w, row.center(), Anchor::Middle, "st-ink"))
+    };
+    plan.seats.iter().filter_map(name).collect()
 }
 
 /// A panel for each region, with its share of the service, and for each node that is in none.

@@ -59,6 +59,8 @@ pub struct SystemView {
     /// How many results the run will have, if that is known.
     pub result_count: Option<usize>,
     pub service: ServiceInterior,
+    /// Whether a small stage packs the drawing more tightly, and writes long names below their nodes.
+    pub can_be_compact: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -96,6 +98,11 @@ pub(super) fn renderers() -> &'static Renderers {
 }
 
 impl SystemView {
+    /// The whole drawing, for a page that has a phone layout.
+    pub fn responsive() -> SystemView {
+        SystemView { can_be_compact: true, ..SystemView::default() }
+    }
+
     fn shows(&self, part: SystemPart) -> bool {
         self.parts.as_ref().is_none_or(|parts| parts.contains(&part))
     }
@@ -124,6 +131,7 @@ fn draw(picture: &mut Picture) {
     };
     picture.backdrop = cards::panels(picture.context(), &plan);
     (picture.links, picture.system) = arrows::draw(picture.context(), &plan, &system.arrows);
+    picture.system.extend(cards::names(picture.context(), &plan));
     // Without the cards, the service's place stays empty.
     if let Some(hub) = service::draw(picture.context(), view.service).filter(|_| !picture.hub.is_empty()) {
         picture.hub = hub;

@@ -2,20 +2,36 @@
 //! stage, and otherwise from top to bottom. The results are below it.
 
 use super::arrows::End;
+use super::results::MIN_ROW_PX;
 use super::service::{TALL_BOX_HEIGHT_PX, WIDE_BOX_WIDTH_PX};
 use super::{ServiceInterior, SystemPart};
 use crate::anchor::Anchor;
 use crate::model::{Point, Rect};
+use crate::picture::node_view::holds_name;
 use crate::picture::{Arrangement, Route, Slot, StageLayout, StageOptions, StageState};
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::ProcessId;
 
 const MAX_NODES: usize = 5;
-const MIN_RADIUS_PX: f64 = 20.0;
 const MIN_WIDE_PX: f64 = 820.0;
 /// The room around a node for the scallops of a leader's badge and the edge of its panel.
 const RIM_PX: f64 = 8.0;
 pub(super) const SITE_TITLE_PX: f64 = 17.0;
+const NAME_ROW_PX: f64 = 13.0;
+
+/// How tightly a drawing that runs from top to bottom is packed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Density {
+    Regular,
+    Compact,
+    CompactWithNamesBelow,
+}
+
+impl Density {
+    fn min_radius(self) -> f64 {
+        if self == Density::Regular { 20.0 } else { 13.0 }
+    }
+}
 
 pub(super) struct Plan {
     is_wide: bool,
@@ -33,7 +49,17 @@ pub(super) struct Seat {
     pub node: ProcessId,
     pub center: Point,
     pub panel: Rect,
+    /// The row between the node and its label, if the name doesn't fit in the node.
+    pub name: Option<Rect>,
     pub label: Rect,
+}
+
+impl Seat {
+    /// The part of the panel that holds text.
+    pub(super) fn captions(&self) -> Rect {
+        let first = self.name.unwrap_or(self.label);
+        Rect { h: self.panel.bottom() - first.y, ..first }
+    }
 }
 
 /// What the tiers hold.
@@ -52,6 +78,23 @@ struct Contents {
 impl Plan {
     /// `None` if the cluster is of another kind, or doesn't fit.
     pub(super) fn new(state: &StageState, options: &StageOptions, arrangement: &Arrangement) -> Option<Plan> {
+        let plan = |density| Plan::with_density(state, options, arrangement, density);
+        if !options.system.can_be_compact {
+            return plan(Density::Regular);
+        }
+        let has_whole_names = |plan: &Plan| {
+            plan.is_wide || plan.seats.iter().all(|seat| holds_name(plan.radius, &state.names.of(seat.node)))
+        };
+        let with_names_inside = [Density::Regular, Density::Compact].into_iter().filter_map(plan).find(has_whole_names);
+        with_names_inside.or_else(|| plan(Density::CompactWithNamesBelow))
+    }
+
+    fn with_density(
+        state: &StageState,
+        options: &StageOptions,
+        arrangement: &Arrangement,
+        density: Density,
+    ) -> Option<Plan> {
         let system = state.system.as_ref()?;
         let has_card = |part| system.cards.iter().any(|card| card.part == part);
         let has_one_server = state.scene.nodes.len() == arrangement.nodes + 1;
@@ -67,12 +110,13 @@ impl Plan {
             has_servers: options.system.service != ServiceInterior::Plain,
             site_title: if state.sites.is_empty() { 0.0 } else { SITE_TITLE_PX },
         };
-        let room = arrangement.room().inflate(-6.0);
-        let is_wide = room.w >= MIN_WIDE_PX;
+        let is_regular = density == Density::Regular;
+        let room = arrangement.room().inflate(if is_regular { -6.0 } else { -2.0 });
+        let is_wide = is_regular && room.w >= MIN_WIDE_PX;
         let room = Rect::from_center(room.center(), room.w.min(if is_wide { 960.0 } else { 600.0 }), room.h.min(570.0));
-        let results_height = system.results.height(room.w);
+        let results_height = if is_regular { system.results.height(room.w) } else { 3.0 * MIN_ROW_PX };
         let area = Rect { h: room.h - results_height - 0.02 * room.h, ..room };
-        let mut plan = if is_wide { Plan::across(area, &contents) } else { Plan::downward(area, &contents) };
+        let mut plan = if is_wide { Plan::across(area, &contents) } else { Plan::downward(area, &contents, density) };
         let results = Rect::new(room.x + 6.0, room.bottom() - results_height, room.w - 12.0, results_height);
         plan.boxes.push((SystemPart::Results, results));
         let has_service = system.uses_election && options.shows(StageLayer::Service);
@@ -81,26 +125,37 @@ impl Plan {
             let panels = plan.seats.iter().filter(|seat| site.nodes.contains(seat.node)).map(|seat| seat.panel);
             plan.sites.extend(panels.reduce(|a, b| Rect::new(a.x, a.y, b.right() - a.x, b.bottom() - a.y)));
         }
-        (plan.radius >= MIN_RADIUS_PX).then_some(plan)
+        (plan.radius >= density.min_radius()).then_some(plan)
     }
 
-    fn downward(area: Rect, contents: &Contents) -> Plan {
-        const MIN_LANES_PX: f64 = 50.0;
+    fn downward(area: Rect, contents: &Contents, density: Density) -> Plan {
+        let is_regular = density == Density::Regular;
+        let min_lanes = if is_regular { 50.0 } else { 38.0 };
+        let name_height = if density == Density::CompactWithNamesBelow { NAME_ROW_PX } else { 0.0 };
         // The service's countdown is the first thing to go.
-        let service_height = if area.h - contents.site_title < 255.0 { 56.0 } else { 70.0 };
-        let card_height = if contents.has_app { 40.0 } else { 56.0 };
+        let min_height_for_countdown = if is_regular { 255.0 } else { 236.0 } + name_height + contents.site_title;
+        let service_height = if area.h < min_height_for_countdown { 56.0 } else { 70.0 };
+        let card_height = match (contents.has_app, is_regular) {
+            (true, true) => 40.0,
+            (true, false) => 36.0,
+            (false, true) => 56.0,
+            (false, false) => 51.0,
+        };
         let label_height = if area.w < 500.0 { 34.0 } else { 42.0 };
         let pitch = area.w / contents.nodes.len().max(3) as f64;
-        let free = area.h - service_height - card_height - label_height - contents.site_title - 1.25 * RIM_PX;
-        let radius = ((free - MIN_LANES_PX) / 2.0).min(0.22 * free.max(136.0)).min(0.3 * pitch).min(44.0);
+        let captions_height = name_height + label_height + contents.site_title;
+        let free = area.h - service_height - card_height - captions_height - 1.25 * RIM_PX;
+        let radius = ((free - min_lanes) / 2.0).min(0.22 * free.max(136.0)).min(0.3 * pitch).min(44.0);
         let lanes = free - 2.0 * radius;
         let top = area.y + if contents.has_app { card_height + 0.54 * lanes } else { service_height + 0.36 * lanes };
         let middle = area.center().x;
         let seat = |(index, &node): (usize, &ProcessId)| {
             let x = middle + pitch * (index as f64 - (contents.nodes.len() - 1) as f64 / 2.0);
-            let label = Rect::new(x - pitch / 2.0 + 4.0, top + 2.0 * radius + 1.25 * RIM_PX, pitch - 8.0, label_height);
+            let name = Rect::new(x - pitch / 2.0 + 4.0, top + 2.0 * radius + 1.25 * RIM_PX, pitch - 8.0, name_height);
+            let label = Rect { y: name.bottom(), h: label_height, ..name };
+            let name = (name_height > 0.0).then_some(Rect { y: name.y + 2.0, ..name });
             let panel = Rect::new(label.x - 1.0, top, label.w + 2.0, label.bottom() - top + contents.site_title);
-            Seat { node, center: Point::new(x, top + RIM_PX + radius), panel, label }
+            Seat { node, center: Point::new(x, top + RIM_PX + radius), panel, name, label }
         };
         let centered = |y, width: f64, height| Rect::new(middle - width / 2.0, y, width, height);
         let service_top = if contents.has_app { area.bottom() - service_height } else { area.y };
@@ -144,7 +199,7 @@ impl Plan {
             let height = 2.0 * (radius + RIM_PX);
             let label = Rect::new(left + height + 3.0, y - 19.5 - contents.site_title / 2.0, LABEL_PX, 39.0);
             let panel = Rect::new(left, y - height / 2.0, panel_width, height);
-            Seat { node, center: Point::new(left + height / 2.0, y), panel, label }
+            Seat { node, center: Point::new(left + height / 2.0, y), panel, name: None, label }
         };
         let at = |x, width, height: f64| Rect::new(x, middle - height / 2.0, width, height);
         let back = at(area.right() - BOX_PX, BOX_PX, 76.0);
@@ -222,6 +277,7 @@ impl Plan {
     pub(super) fn to_layout(&self, arrangement: &Arrangement) -> StageLayout {
         let mut layout = StageLayout::fixed(arrangement, self.rect(SystemPart::Service));
         layout.store = self.rect(SystemPart::Results);
+        layout.has_names_below = self.seats.iter().any(|seat| seat.name.is_some());
         layout.sites.clone_from(&self.sites);
         for seat in &self.seats {
             layout.add_fixed_place(

@@ -17,6 +17,7 @@ pub(super) const MAX_ITEMS: usize = 64;
 const MIN_CIRCLE_PITCH_PX: f64 = 15.0;
 /// The title can contain the app's name. It is shortened to this width, or to half the row if that is wider.
 const MAX_TITLE_PX: f64 = 170.0;
+pub(super) const MIN_ROW_PX: f64 = 17.0;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Symbol {
@@ -82,7 +83,7 @@ impl Results {
 
     /// Draws as many of the rows as fit in `area`.
     pub(super) fn draw(&self, area: Rect, view: &SystemView) -> Vec<Mark> {
-        let rows = ((area.h / 17.0) as usize).clamp(1, 3 + usize::from(self.breakdown.is_some()));
+        let rows = ((area.h / MIN_ROW_PX) as usize).clamp(1, 3 + usize::from(self.breakdown.is_some()));
         let step = area.h / rows as f64;
         let size = if step > 22.0 { 14.0 } else { MIN_FONT_PX };
         let start = |row: usize| Point::new(area.x, area.y + step * (row as f64 + 0.5));

@@ -62,7 +62,7 @@ pub fn DesignPage(
     drawing: RwSignal<SystemView>,
     route: RwSignal<LearnRoute>,
 ) -> impl IntoView {
-    on_cleanup(move || drawing.set(SystemView::default()));
+    on_cleanup(move || drawing.set(SystemView::responsive()));
     let design = fetch(format!("designs/{id}.json"), Design::parse);
     render_loaded(design, move |design| {
         // A link to another page doesn't change the view before this one is removed.

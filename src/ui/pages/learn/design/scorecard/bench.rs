@@ -150,7 +150,7 @@ impl Bench {
         let boxes = design.parts.last().map(|part| part.boxes.clone()).unwrap_or_default();
         let parts = Some([boxes, vec![SystemPart::Results]].concat());
         let service = design.scorecard.service_interior(&self.choices.read_untracked());
-        self.open.drawing.set_if_changed(SystemView { parts, result_count, service });
+        self.open.drawing.set_if_changed(SystemView { parts, result_count, service, ..SystemView::responsive() });
     }
 
     async fn update_results(self, choices: Choices) {

@@ -73,6 +73,7 @@ impl Walk {
             parts: Some(parts),
             result_count: self.playback.trial.with(|trial| Some(trial.as_ref()?.item_count)),
             service: drawn.map(|_| design.parts[part].service_interior(option)).unwrap_or_default(),
+            ..SystemView::responsive()
         }
     }
 
