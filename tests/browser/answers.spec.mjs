@@ -37,6 +37,21 @@ test("earlier accounts fold into lines that open, and lost data keeps its mark",
   await expect(play.earlier).toContainText("The leader key expired");
 });
 
+test("a phone's card names an action that came during the failover that it tells", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open(undefined, { firstVisit: true });
+  await play.press("c");
+  while (!(await play.title.textContent()).includes("took over")) await play.nextChangeButton.click();
+  await play.healButton.click();
+  await play.seek(3000);
+  const laterAction = play.story.locator(".later-action");
+  await expect(laterAction).toBeHidden();
+  await showOn(page, "phone");
+  await expect(play.failoverRows.first()).toContainText("You isolated leader N1");
+  await expect(laterAction).toHaveText("You healed the network.");
+  await expect(laterAction).toBeInViewport({ ratio: 1 });
+});
+
 test("the longest account leaves the hint and the legend in view", async ({ page }) => {
   const play = new PlayPage(page);
   await page.setViewportSize({ width: 1280, height: 800 });

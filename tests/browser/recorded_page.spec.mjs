@@ -20,7 +20,7 @@ test("a page with any gallery figure takes at most 30 KiB with gzip", async ({ r
   }
 });
 
-for (const width of [375, 800]) {
+for (const width of [390, 800]) {
   test(`the page doesn't shift when the script arrives, ${width} pixels wide`, async ({ page, record, openPage }) => {
     await page.setViewportSize({ width, height: 2400 });
     const html = await Promise.all(["heartbeat", "fenced-write"].map((name) => record(gallery(name))));
@@ -36,7 +36,7 @@ for (const width of [375, 800]) {
 }
 
 test("a figure leaves no gap for a long list of captions on a phone", async ({ page, record, openPage }) => {
-  await page.setViewportSize({ width: 375, height: 900 });
+  await page.setViewportSize({ width: 390, height: 664 });
   const figure = await openPage(`<style>li { line-height: 2 }</style>${await record(gallery("fenced-write"))}`);
   await expect(figure.picture).toBeVisible();
   const [slider, after] = await Promise.all([figure.slider, page.locator("#after")].map((it) => it.boundingBox()));

@@ -123,7 +123,7 @@ test("the editor, Export and Figure say when an action has replaced first_leader
   await editor.close();
   await play.seek(0);
   await play.crashNode(2);
-  await page.setViewportSize({ width: 375, height: 667 });
+  await page.setViewportSize({ width: 390, height: 664 });
   for (const dialog of [editor, files]) {
     await dialog.open();
     await expect(dialog.root.getByText(notice)).toBeInViewport();

@@ -24,10 +24,6 @@ pub fn has_touch_screen() -> bool {
     matches_media("(pointer: coarse)")
 }
 
-pub fn is_phone_width() -> bool {
-    matches_media("(max-width: 47.9em)")
-}
-
 /// An embed keeps its own layout at every size.
 pub fn has_phone_layout() -> bool {
     history::current_page() != PageKind::Embed && matches_media(PHONE_LAYOUT)

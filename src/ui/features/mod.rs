@@ -19,6 +19,7 @@ pub mod inspector;
 pub mod keyboard;
 pub mod live_regions;
 pub mod log_import;
+mod more_menu;
 pub mod overlays;
 pub mod playback;
 pub mod presentation;

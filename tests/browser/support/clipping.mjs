@@ -223,8 +223,7 @@ function findInPage(within) {
     for (const text of shownTexts(root)) {
       checkLabel(text);
       checkWords(text);
-      // A message grows as it leaves its node.
-      if (!text.parentElement.closest(".messages")) checkFont(text.parentElement);
+      checkFont(text.parentElement);
     }
   }
   checkPage();

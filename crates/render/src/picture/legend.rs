@@ -40,6 +40,8 @@ enum Phase {
     Electing,
     Leading,
     Always,
+    /// The picture doesn't have the mark at the moment.
+    Absent,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -149,6 +151,11 @@ pub(super) fn timer_icon() -> Vec<Mark> {
 impl LegendEntry {
     pub(super) fn temporary(name: &str, icon: Vec<Mark>) -> LegendEntry {
         LegendEntry { name: name.to_owned(), icon, is_secondary: false, is_temporary: true, phase: Phase::Always }
+    }
+
+    /// Keeps the entry in the legend, but out of the current marks unless `is_drawn`.
+    pub(super) fn drawn_if(self, is_drawn: bool) -> LegendEntry {
+        if is_drawn { self } else { LegendEntry { phase: Phase::Absent, ..self } }
     }
 
     fn icon_width(&self) -> f64 {

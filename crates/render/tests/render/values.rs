@@ -71,6 +71,10 @@ fn legend(picture: &Picture) -> Vec<String> {
     picture.legend().entries.into_iter().filter(|entry| entry.is_temporary).map(|entry| entry.name).collect()
 }
 
+fn names_dashed_values_now(picture: &Picture) -> bool {
+    picture.current_marks().iter().any(|entry| entry.name == "Not known to be committed")
+}
+
 #[test]
 fn a_write_changes_only_a_stage_that_asks_for_values() {
     let mut sim = start(&setup("raft"));
@@ -97,6 +101,7 @@ fn every_node_gets_a_confirmed_value_on_a_laptop_and_on_a_phone() {
             assert!(texts(&picture.client).ends_with("x=2 confirmed x=3 confirmed"), "{id}");
             sim.topology().nodes().for_each(|node| assert_eq!(values_of(&picture, node), "… x=2 x=3", "{id}"));
             assert_eq!(legend(&picture), ["Not known to be committed"]);
+            assert!(!names_dashed_values_now(&picture), "{id}");
         }
     }
 }
@@ -117,6 +122,7 @@ fn a_value_from_the_majority_replaces_one_from_the_minority() {
         assert_eq!([old, follower, new].map(|node| values_of(&picture, node)), ["(x=1)", "(x=1)", "x=2"], "{id}");
         assert!(picture.nodes.iter().any(|node| texts(&node.note) == "2 copies, needs 3"), "{id}");
         assert_eq!(legend(&picture), ["Network partition", "Not known to be committed"]);
+        assert!(names_dashed_values_now(&picture), "{id}");
 
         act(sim.as_mut(), Fault::Heal, 5_000);
         assert_eq!(values_of(&draw(sim.as_ref(), LAPTOP), old), "~x=1~ x=2", "{id}");

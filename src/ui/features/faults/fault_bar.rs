@@ -33,7 +33,7 @@ impl FaultButton {
         FaultButton::Network,
     ];
 
-    pub(super) fn state(self, session: Session) -> ButtonState {
+    pub fn state(self, session: Session) -> ButtonState {
         let plain = |text: &str, shortcut| ButtonState::new(text, Some(shortcut));
         match self {
             FaultButton::Node(action) => node_button_state(session, action, action.target(session)),
@@ -46,7 +46,7 @@ impl FaultButton {
         }
     }
 
-    pub(super) fn press(self, session: Session, overlays: Overlays) {
+    pub fn press(self, session: Session, overlays: Overlays) {
         match self {
             FaultButton::Node(action) => action.perform(session, action.target(session)),
             FaultButton::WriteTo(node) => ButtonAction::Write.perform(session, Some(node)),

@@ -28,7 +28,7 @@ fn likeliest_buttons(session: Session) -> Vec<FaultButton> {
 }
 
 /// The buttons of a laptop's bar that this one has no room for.
-pub(super) fn omitted_buttons(session: Session) -> Vec<FaultButton> {
+pub fn omitted_buttons(session: Session) -> Vec<FaultButton> {
     let shown = likeliest_buttons(session);
     write_buttons(session).into_iter().chain(FaultButton::DEFAULTS).filter(|it| !shown.contains(it)).collect()
 }

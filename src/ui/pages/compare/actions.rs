@@ -2,7 +2,7 @@
 
 use super::session_pair::SessionPair;
 use crate::ui::features::faults::fault_bar::has_cut_link;
-use crate::ui::features::faults::more_menu::diagram_item;
+use crate::ui::features::faults::more_items::diagram_item;
 use crate::ui::features::header::menus::TIMEOUT_CHART_URL;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::session::Session;

@@ -30,7 +30,7 @@ use super::teachers::LazyTeachersPage;
 use super::trainer::backup::UnsavedWarning;
 use super::trainer::page::TrainerPage;
 use crate::ui::browser::loading::chunk_macro::chunk;
-use crate::ui::browser::media::is_phone_width;
+use crate::ui::browser::media::has_phone_layout;
 use crate::ui::browser::preferences::Preferences;
 use crate::ui::features::counterexamples::dialog_state::RulesDialogState;
 use crate::ui::features::header::site_header::SiteHeader;
@@ -92,7 +92,7 @@ fn LearnApp() -> impl IntoView {
             session.pause();
         }
         // On a phone, a panel would cover the new page's text.
-        if is_phone_width() {
+        if has_phone_layout() {
             overlays.panels.close_tab();
         }
         player.reset();

@@ -7,7 +7,7 @@ use super::lesson::step_scrubber::StepScrubber;
 use super::phone_controls::PhoneControls;
 use super::steps::LearnSteps;
 use crate::ui::browser::history;
-use crate::ui::browser::media::is_phone_width;
+use crate::ui::browser::media::has_phone_layout;
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::features::headline::is_alarming;
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
@@ -27,7 +27,7 @@ use leptos::prelude::*;
 pub fn InlineStage(player: LessonPlayer) -> impl IntoView {
     let locked = history::current_route().view.locked;
     let signals = StageSignals::new();
-    if is_phone_width() {
+    if has_phone_layout() {
         signals.system.set(SystemView::responsive());
     }
     view! { <StagePane signals player locked hides_headline=true.into() has_stage=true/> }

@@ -93,16 +93,8 @@ pub fn PlayPage(
     };
     let row_marks = marks.clone();
     spawn(async move {
-        let loading = load_controls(
-            session,
-            signals,
-            row_marks,
-            has_coding_task,
-            reopen,
-            appearance_query,
-            locked,
-            is_default_route,
-        );
+        let loading =
+            load_controls(session, row_marks, has_coding_task, reopen, appearance_query, locked, is_default_route);
         controls.set(loading.await.ok());
     });
     frame_loop::start(session, "stage");
@@ -192,7 +184,6 @@ chunk! { controls:
     /// Installs the page's event listeners, and returns the callback that renders each `Region` of the page.
     fn load_controls(
         session: Session,
-        stage: StageSignals,
         marks: ViewFn,
         has_coding_task: RwSignal<bool>,
         reopen: Callback<()>,
@@ -227,6 +218,7 @@ chunk! { controls:
         let on_open_file = Callback::new(move |file| import(importer, ImportSource::File(file)));
         let code = CodePanelOutput { has_task: has_coding_task, result: RwSignal::new(None) };
         let (hint_has_replay, set_hint_has_replay) = signal(false);
+        let stage = expect_context::<StageSignals>();
         let shows_answers = stage.shows_answers;
         let is_phone = watch_phone_layout();
         Callback::new(move |region| match region {

@@ -20,6 +20,7 @@ use super::mark::Mark;
 use crate::model::{Point, Rect};
 use conclave_engine::sim::Term;
 use conclave_text::t;
+use state::Look;
 
 pub(super) fn draw(picture: &mut Picture) {
     let Some(values) = picture.state.values.clone() else { return };
@@ -40,7 +41,8 @@ pub(super) fn draw(picture: &mut Picture) {
 pub(super) fn legend_entry(picture: &Picture, color: Option<Term>) -> Option<LegendEntry> {
     let icon = Mark::Box(Rect::from_center(Point::default(), 23.0, 16.0), 4.0, chips::DASHED_CLASS);
     let entry = || LegendEntry::temporary(t!("values-legend-dashed"), vec![Mark::Colored(color, vec![icon])]);
-    picture.layout.has_value_rows().then(entry)
+    let has_dashes = picture.state.values.iter().flat_map(|it| &it.copies).any(|(_, chip)| chip.look == Look::Pending);
+    picture.layout.has_value_rows().then(|| entry().drawn_if(has_dashes))
 }
 
 impl Picture {

@@ -4,6 +4,7 @@ use super::helpers::{assert_tells, full_text, play, words};
 use conclave_engine::playback::player::Player;
 use conclave_text::failover::RowKind;
 use conclave_text::headline::{Headline, Severity, headline};
+use conclave_text::writes::describe_writability;
 
 const KAFKA: &str = "kafka, nodes: 3, settings: {preset: kraft, min_insync: 2}";
 const PATRONI: &str = "lease, nodes: 3, first_leader: 1, settings: {preset: patroni, synchronous_mode: true}";
@@ -13,7 +14,7 @@ fn story(player: &Player) -> Headline {
 }
 
 fn status(cluster: &str, script: &str, seconds: u64) -> Option<String> {
-    story(&play(cluster, script, seconds)).writes.map(|it| it.text)
+    describe_writability(play(cluster, script, seconds).sim())
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::bench::{Bench, Selection};
 use super::detail::Detail;
 use crate::ui::browser::dom;
-use crate::ui::browser::media::is_phone_width;
+use crate::ui::browser::media::has_phone_layout;
 use crate::ui::browser::timers::on_next_frame;
 use crate::ui::widgets::icon::{Glyph, Icon};
 use conclave_learn::design::Target;
@@ -28,7 +28,7 @@ pub fn Table(bench: Bench) -> impl IntoView {
     let design = bench.open.design.read_value();
     let heading = |target: &Target| view! { <th scope="col">{target.label.clone()}" "<small>{target.describe_limit()}</small></th> };
     // Until the user opens or closes a row, the one that most needs an explanation is open, if there is room.
-    let opens_by_itself = RwSignal::new(!is_phone_width());
+    let opens_by_itself = RwSignal::new(!has_phone_layout());
     let opened = Memo::new(move |_| {
         let notable = || {
             let results = bench.results.read();
@@ -69,7 +69,7 @@ fn FailureRow(
         let is_open = opened.get().is_some_and(|selection| selection.failure == failure);
         opens_by_itself.set(false);
         bench.selection.set(Some(Selection { failure, target: None }).filter(|_| !is_open));
-        if !is_open && is_phone_width() {
+        if !is_open && has_phone_layout() {
             on_next_frame(focus_open_row);
         }
     };

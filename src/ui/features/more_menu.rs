@@ -1,25 +1,43 @@
-//! What More opens in Play on a phone: the timeline, the settings, the panels and every action, without submenus.
+//! The action bar's More menu. In Play on a phone, it also has the timeline, the settings and the panels.
 
-use super::fault_bar::{FaultButton, describe_undo, has_cut_link};
-use super::more_menu::more_sections;
-use super::node_actions::{ButtonAction, status_of};
-use super::phone_bar::omitted_buttons;
 use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::browser::media::is_play_on_phone;
 use crate::ui::features::answers::load_answers;
 use crate::ui::features::cluster_setup::election_cases::LazyElectionCases;
 use crate::ui::features::cluster_setup::pickers::{cluster_label, has_timeout};
+use crate::ui::features::faults::fault_bar::{FaultButton, describe_undo, has_cut_link};
+use crate::ui::features::faults::more_items::more_sections;
+use crate::ui::features::faults::node_actions::{ButtonAction, status_of};
+use crate::ui::features::faults::phone_bar::omitted_buttons;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::side_panel::tabs::tab_items;
+use crate::ui::features::stage::{StageLegend, StageSignals};
 use crate::ui::features::timeline::Scrubber;
 use crate::ui::features::timeline::timeline_bar::TimelineBar;
 use crate::ui::session::Session;
-use crate::ui::widgets::menu::{disabled_item, item};
+use crate::ui::widgets::menu::{ButtonMenu, disabled_item, item};
 use crate::ui::widgets::menu_button::Menu;
 use conclave_text::t;
 use leptos::prelude::*;
 
 #[component]
-pub(super) fn MoreSheet(session: Session) -> impl IntoView {
+pub fn MoreMenu(session: Session) -> impl IntoView {
+    let content = move || {
+        if is_play_on_phone() {
+            return view! { <MoreSheet session/> }.into_any();
+        }
+        more_sections(session).into_any()
+    };
+    view! {
+        <ButtonMenu menu=Menu::More label=t!("controls-more") class="more-menu">{content()}</ButtonMenu>
+        <ButtonMenu menu=Menu::Legend label=t!("legend-title")>
+            {use_context::<StageSignals>().map(|signals| view! { <StageLegend signals/> })}
+        </ButtonMenu>
+    }
+}
+
+#[component]
+fn MoreSheet(session: Session) -> impl IntoView {
     // The run goes on behind the sheet, and its timeline can move to another state.
     let situation = Memo::new(move |_| {
         session.panel_tick().track();

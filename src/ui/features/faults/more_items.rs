@@ -1,8 +1,7 @@
-//! The action bar's More menu.
+//! The actions in the action bar's More menu.
 
 use super::fault_bar::{describe_undo, has_cut_link};
 use super::message_actions::step_by_step_item;
-use super::more_sheet::MoreSheet;
 use super::node_actions::{ButtonAction, status_of};
 use super::node_items::{action_item, node_items};
 use super::partition_bar::start_partition;
@@ -12,37 +11,19 @@ use crate::ui::browser::dom;
 use crate::ui::browser::media::{has_phone_layout, is_play_on_phone};
 use crate::ui::features::counterexamples::dialog_state::{RulesDialogState, SearchDialogState};
 use crate::ui::features::overlays::Overlays;
-use crate::ui::features::stage::{StageLegend, StageSignals};
 use crate::ui::session::Session;
-use crate::ui::widgets::menu::{ButtonMenu, dialog_item, disabled_item, item, section, submenu};
-use crate::ui::widgets::menu_button::Menu;
+use crate::ui::widgets::menu::{dialog_item, disabled_item, item, section, submenu};
 use conclave_engine::sim::{ProcessId, Status};
 use conclave_text::t;
 use leptos::prelude::*;
-
-/// The top level has at most three entries for the node, four for the cluster and six for the run.
-#[component]
-pub fn MoreMenu(session: Session) -> impl IntoView {
-    let content = move || {
-        if is_play_on_phone() {
-            return view! { <MoreSheet session/> }.into_any();
-        }
-        more_sections(session).into_any()
-    };
-    view! {
-        <ButtonMenu menu=Menu::More label=t!("controls-more") class="more-menu">{content()}</ButtonMenu>
-        <ButtonMenu menu=Menu::Legend label=t!("legend-title")>
-            {use_context::<StageSignals>().map(|signals| view! { <StageLegend signals/> })}
-        </ButtonMenu>
-    }
-}
 
 /// A submenu, or on a phone the items themselves, so that each is two taps away.
 fn group(title: &'static str, items: Vec<AnyView>) -> Vec<AnyView> {
     if has_phone_layout() { items } else { submenu(title, items).into_iter().collect() }
 }
 
-pub(super) fn more_sections(session: Session) -> impl IntoView {
+/// The top level has at most three entries for the node, four for the cluster and six for the run.
+pub fn more_sections(session: Session) -> impl IntoView {
     let target = ButtonAction::CrashOrRestart.target(session);
     let node = match target {
         Some(process) => section(session.with_names(process.to_string()), grouped_node_items(session, process)),
