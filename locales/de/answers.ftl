@@ -21,6 +21,8 @@ answer-refused-result = Das wurde abgelehnt.
 ## Frühere Berichte in je einer Zeile
 
 answer-earlier = Frühere Aktionen
+answer-before-that = Davor: { $action } { $result }
+answer-since-then = Seitdem: { $action }
 answer-show-all = Alle { $count }
 answer-show-fewer = Weniger anzeigen
 answer-omitted = Die { $count } davor stehen in der Zeitleiste.
@@ -207,6 +209,7 @@ answer-not-back-yet =
        *[other] sind
     } noch nicht wieder dabei
 answer-stepped-down = { $node } trat { $after } zurück
+answer-stepped-down-too-late = { $node } trat erst zurück, als sein Schreibzugriff schon lief
 answer-found-leader =
     { $service ->
         [queue] Für { $nodes } war ZooKeeper { $after } erreichbar

@@ -33,6 +33,7 @@ hint-course = Oder mach den Kurs
 hint-finished = Die Wahl hat den Leader bestimmt, aber den Store hat Fencing geschützt. Gilt das auch für andere Algorithmen?
 hint-compare = Zwei Algorithmen vergleichen
 hint-watch = Sieh zu, was passiert.
+hint-watch-fencing = Fencing ist an. Achte auf den Store.
 hint-play = Der Lauf ist angehalten.
 hint-explore = Du kannst auch über Verbindungen wischen, um sie zu trennen.
 hint-click = Klicke

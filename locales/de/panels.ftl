@@ -378,6 +378,7 @@ keys-help = Diese Liste anzeigen
 
 editor-hint = Deine Aktionen stehen unter "interventions", und "title" legt die Beschriftung fest. Änderungen werden beim Tippen geprüft. Beim Übernehmen bleibt der aktuelle Zeitpunkt erhalten.
 editor-current = Das ist die Datei des aktuellen Laufs.
+editor-draft-of-other-run = Der Lauf hat sich seit deinem Entwurf geändert. Das ist seine aktuelle Datei.
 editor-draft = Entwurf: noch nicht übernommen
 editor-discard = Entwurf verwerfen
 editor-earlier-draft = Früheren Entwurf zurückholen

@@ -394,6 +394,7 @@ picture-sent-earlier = früher
 picture-still-in-flight = , noch unterwegs
 picture-message-lost = { $message }, verloren: { $reason }
 picture-no-writes = Noch keine Schreibvorgänge.
+picture-store-empty = Der Store ist noch leer.
 picture-open-link = In Conclave öffnen
 picture-recent-events = Letzte Ereignisse (in ms)
 picture-alt-text = { $algorithm }, { $count } Knoten. { $title }. { $details }

@@ -23,6 +23,8 @@ answer-refused-result = It was refused.
 ## Earlier accounts, in one line each
 
 answer-earlier = Earlier actions
+answer-before-that = Before that: { $action } { $result }
+answer-since-then = Since then: { $action }
 answer-show-all = All { $count }
 answer-show-fewer = Show fewer
 answer-omitted = The timeline shows the { $count } before these.
@@ -210,6 +212,7 @@ answer-not-back-yet =
        *[other] haven't
     } rejoined yet
 answer-stepped-down = { $node } stepped down { $after }
+answer-stepped-down-too-late = { $node } stepped down too late to stop its write
 answer-found-leader =
     { $service ->
         [queue] { $nodes } reached ZooKeeper { $after }

@@ -33,6 +33,7 @@ hint-course = Or take the course
 hint-finished = The election chose a leader, but fencing protected the store. Is that true of other algorithms too?
 hint-compare = Compare two algorithms
 hint-watch = Watch what happens.
+hint-watch-fencing = Fencing is on. Watch the store.
 hint-play = The run is paused.
 hint-explore = You can also swipe across links to cut them.
 hint-click = Click

@@ -388,6 +388,7 @@ keys-help = Show this list
 
 editor-hint = Your actions are listed under "interventions", and "title" sets the caption. Edits are validated as you type. Applying your edits doesn't change the playback position.
 editor-current = This is the file for the current run.
+editor-draft-of-other-run = The run has changed since you wrote your draft. This is its current file.
 editor-draft = Draft: not applied yet
 editor-discard = Discard draft
 editor-earlier-draft = Restore earlier draft

@@ -410,6 +410,7 @@ picture-sent-earlier = earlier
 picture-still-in-flight = , still in flight
 picture-message-lost = { $message }, lost: { $reason }
 picture-no-writes = No writes yet.
+picture-store-empty = The store is still empty.
 picture-open-link = Open in Conclave
 picture-recent-events = Recent events (ms)
 picture-alt-text =

@@ -37,19 +37,28 @@ test("earlier accounts fold into lines that open, and lost data keeps its mark",
   await expect(play.earlier).toContainText("The leader key expired");
 });
 
-test("a phone's card names an action that came during the failover that it tells", async ({ page }) => {
+test("a phone's card names a failover that goes on behind the latest action", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open(undefined, { firstVisit: true });
-  await play.press("c");
-  while (!(await play.title.textContent()).includes("took over")) await play.nextChangeButton.click();
-  await play.healButton.click();
-  await play.seek(3000);
-  const laterAction = play.story.locator(".later-action");
-  await expect(laterAction).toBeHidden();
+  await play.crashNode(2);
+  await play.seek(2000);
+  await play.crashNode(1);
+  await play.press("2", "k");
+  const overlappingAction = play.story.locator(".overlapping-action");
+  await expect(play.answerRows.first()).toContainText("You restarted N2");
+  await expect(overlappingAction).toBeHidden();
   await showOn(page, "phone");
-  await expect(play.failoverRows.first()).toContainText("You isolated leader N1");
-  await expect(laterAction).toHaveText("You healed the network.");
-  await expect(laterAction).toBeInViewport({ ratio: 1 });
+  await expect(overlappingAction).toHaveText(/^Before that: You crashed leader N1/);
+  await expect(overlappingAction).toBeInViewport({ ratio: 1 });
+});
+
+test("without a leader, Restart offers the leader that crashed", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open();
+  await play.crashLeader();
+  await play.seek(3000);
+  await play.crashLeader();
+  await expect(play.actionBar.getByRole("button", { name: /^Restart N[2-5]/ })).toBeVisible();
 });
 
 test("the longest account leaves the hint and the legend in view", async ({ page }) => {

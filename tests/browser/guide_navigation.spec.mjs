@@ -50,6 +50,8 @@ test("search results land on their heading, from the app and from the guide, and
   await openApp(page, "#/search?q=other%20algorithms");
   await search.results.and(page.locator("[href$='#other-algorithms']")).click();
   await expectAtTop(page, "Other algorithms");
+  // A phone's header has no search field.
+  await page.setViewportSize({ width: 900, height: 664 });
   await search.field.fill("a cut cable");
   await search.suggestions.filter({ hasText: "A cut cable" }).click();
   await expectAtTop(page, "A cut cable");

@@ -163,3 +163,23 @@ test("the editor is accessible and fits, and closes on a phone when the text is 
   await expect(play.stage.nodes).toHaveCount(3);
   await expect(editor.root).toBeHidden();
 });
+
+test("another tab can restore an applied text, and a draft says when its run has changed", async ({ page }) => {
+  const editor = new TextEditor(page);
+  const text = "# Mine\nalgorithm: raft\nfirst_leader: 4\n";
+  await editor.open();
+  await editor.field.fill(text);
+  await editor.apply.click();
+  await expect(editor.status).toContainText("Changes applied");
+  await editor.field.fill(`${text}# Later`);
+  await editor.close();
+  await new PlayPage(page).crashNode(2);
+  await editor.open();
+  await expect(editor.root).toContainText("The run has changed since you wrote your draft");
+
+  const other = new TextEditor(await page.context().newPage());
+  await openApp(other.page, "#/play/raft?t=0");
+  await other.open();
+  await other.earlierDraft.click();
+  await expect(other.field).toHaveValue(text);
+});

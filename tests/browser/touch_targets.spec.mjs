@@ -36,6 +36,13 @@ test.describe("on a phone", () => {
     await expect(slider).toHaveValue(value);
     await play.press("Escape");
 
+    await play.chooseFromMore("Timeout");
+    const timeout = await play.timeoutSlider.inputValue();
+    await play.timeoutSlider.tap({ position: { x: 20, y: 20 } });
+    await expect(play.timeoutSlider, "the Timeout sheet's track takes taps").not.toHaveValue(timeout);
+    await play.closeSheetButton.tap();
+    await play.pause();
+
     await tapLargeTarget(play.playButton);
     await play.expectPlaying();
   });

@@ -1,10 +1,13 @@
-//! The texts that were typed in "Edit as text" but not applied. A draft ends only when it is applied or edited away.
+//! The texts that were typed in "Edit as text". A draft ends only when it is applied or edited away.
 
 use conclave_engine::playback::Recording;
 use conclave_formats::document::{format_scenario_yaml, parse_scenario};
 
 /// The `run` of a draft that the editor shows only on request.
 const SET_ASIDE: &str = "";
+
+/// How many applied texts outlast their tabs.
+const MAX_APPLIED_TEXTS: usize = 20;
 
 struct Draft {
     text: String,
@@ -22,6 +25,14 @@ impl ScenarioDrafts {
         let fields: Vec<String> = serde_json::from_str(serialized).unwrap_or_default();
         let draft = |pair: &[String]| Draft { text: pair[0].clone(), run: in_current_spelling(&pair[1]) };
         ScenarioDrafts(fields.chunks_exact(2).map(draft).collect())
+    }
+
+    /// Lets `bring_back` reach the texts in `applied`, which is a result of `add_applied_text`.
+    pub fn with_applied(mut self, applied: &str) -> ScenarioDrafts {
+        let mut texts: Vec<String> = serde_json::from_str(applied).unwrap_or_default();
+        texts.retain(|text| self.0.iter().all(|draft| draft.text != *text));
+        self.0.splice(..0, texts.into_iter().map(|text| Draft { text, run: SET_ASIDE.into() }));
+        self
     }
 
     /// A JSON list in which each text is followed by its run. `None` if there are no drafts.
@@ -88,6 +99,14 @@ impl ScenarioDrafts {
         let run = format_scenario_yaml(run);
         self.0.iter().position(|draft| draft.run == run)
     }
+}
+
+/// Adds `text` to the JSON list `applied`, which has the latest texts that any tab has applied.
+pub fn add_applied_text(applied: &str, text: &str) -> String {
+    let mut texts: Vec<String> = serde_json::from_str(applied).unwrap_or_default();
+    texts.retain(|other| other != text);
+    texts.push(text.into());
+    serde_json::to_string(&texts[texts.len().saturating_sub(MAX_APPLIED_TEXTS)..]).unwrap_or_default()
 }
 
 /// A run's text as this release writes it, because an earlier one may have stored it.

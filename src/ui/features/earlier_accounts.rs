@@ -44,13 +44,13 @@ pub fn EarlierAccounts(session: Session) -> impl IntoView {
     };
     let has_two = move || total.get() == SHOWN_LINES;
     let has_one = move || total.get() < SHOWN_LINES;
-    // A phone's card has no room for the list, but must still name an action that the shown account outlasted.
-    let later_action = Memo::new(move |_| {
+    // A phone's card has no room for the list, but must still name an action that overlaps the shown account.
+    let overlapping = Memo::new(move |_| {
         let shown = session.headline().with(|headline| headline.account.as_ref()?.rows.first()?.mark)?;
-        earlier.with(|it| Some(it.accounts.iter().rfind(|account| account.began > shown)?.action.clone()))
+        earlier.with(|it| it.accounts.iter().rev().find_map(|account| account.describe_overlap(shown)))
     });
     view! {
-        {move || later_action.get().map(|action| view! { <p class="later-action">{action}</p> })}
+        {move || overlapping.get().map(|text| view! { <p class="overlapping-action">{text}</p> })}
         <section class="earlier" class:expanded=is_expanded class:two=has_two hidden=move || total.get() == 0 aria-label=t!("answer-earlier")>
             {omitted}
             <ul><For each=marks key=|began| began.event children=line/></ul>

@@ -2,6 +2,7 @@
 
 use crate::ui::browser::dom;
 use crate::ui::browser::listeners::observe_size;
+use crate::ui::browser::media::root_font_size;
 use crate::ui::browser::timers::on_next_frame;
 use crate::ui::session::Session;
 use conclave_engine::sim::journal::Mark;
@@ -12,6 +13,8 @@ use leptos::prelude::*;
 
 /// The most rows that an account has.
 const MAX_ROWS: usize = 6;
+/// The height of a row that shows only its title, as in `style/phone_card.css`.
+const FOLDED_ROW_REM: f64 = 1.5;
 const SCROLLER: &str = ".headline-body";
 
 /// The rows as they were when the user clicked one. They stay while the run rests there, so that later rows remain in reach.
@@ -100,13 +103,18 @@ pub fn FailoverRows(
     }
 }
 
-/// Scrolls no further than the current row needs, so that the first rows stay in view if they can.
+/// Scrolls no further than the current row needs, so that the first rows stay in view if they can. It scrolls by whole
+/// rows, and adds the room for that below the last one.
 fn scroll_to_current_row() {
     let (Some(list), Some(row)) = (dom::query(SCROLLER), dom::query(".failover [aria-current]")) else {
         return;
     };
     let overhang = row.get_bounding_client_rect().bottom() - list.get_bounding_client_rect().bottom();
-    list.set_scroll_top(list.scroll_top() + overhang.ceil() as i32);
+    let row_height = FOLDED_ROW_REM * root_font_size();
+    let needed = (f64::from(list.scroll_top()) + overhang).floor().max(0.0);
+    let top = (needed / row_height).ceil() * row_height;
+    let _ = list.set_attribute("style", &format!("--scroll-room:{}px", top - needed));
+    list.set_scroll_top(top as i32);
 }
 
 #[component]

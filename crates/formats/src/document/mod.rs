@@ -45,6 +45,7 @@ pub use scenario::code::{CodeFile, CodeFileReader, code_too_long_message, inline
 pub use scenario::disabled_rules::{DISABLED_RULES_FIELD, find_rule_mask, unknown_rule_message};
 pub use scenario::script::{ConditionError, condition_to_string, parse_condition, parse_user_actions};
 pub use scenario::tune_action::setting_scopes;
+pub use scenario::waits::Wait;
 pub use scenario::writer::{format_scenario_json, format_scenario_yaml, scenario_to_json};
 pub use scenario::{deserialize_recording, named_algorithm, parse_scenario, scenario_from_json};
 pub(crate) use scenario::{parse_recording, report_scenario_error};

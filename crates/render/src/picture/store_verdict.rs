@@ -26,6 +26,8 @@ pub(super) fn verdict(context: Context, store: &StoreState) -> (Tone, Vec<String
             Tone::Routine,
             interruption(context, store.job, write).unwrap_or_else(|| routine(context, store.job, write)),
         ),
+        // A phone may have no room for the store's title, and its client's writes go elsewhere.
+        (None, None) if context.options.is_phone => (Tone::Routine, vec![t!("picture-store-empty").to_owned()]),
         (None, None) => (Tone::Routine, vec![t!("picture-no-writes").to_owned()]),
     }
 }

@@ -49,6 +49,10 @@ impl OpenRun {
     /// Starts a run with another setup, and stays in Step by step if that is on.
     pub fn change_setup(&mut self, setup: Setup) {
         let was_stepping = self.is_stepping();
+        // The user didn't pause the run, so the next one plays.
+        if self.hold.is_some() {
+            self.set_playing(true);
+        }
         self.start_own_run(setup);
         if was_stepping {
             self.set_stepping(true);

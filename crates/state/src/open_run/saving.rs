@@ -5,7 +5,7 @@ use super::undo_groups::UndoGroups;
 use conclave_engine::playback::{Branch, Recording};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_engine::sim::Changes;
-use conclave_formats::document::Source;
+use conclave_formats::document::{Source, Wait};
 use conclave_formats::link::{ShareLink, SharedRun};
 use std::rc::Rc;
 
@@ -17,6 +17,9 @@ const GROUPS_PREFIX: &str = "groups\t";
 
 /// Prefix of each line of the scenario file that the run came from.
 const SOURCE_PREFIX: &str = "source\t";
+
+/// Prefix of the line for each `wait` in that file, which has its action's position and its delay.
+const WAIT_PREFIX: &str = "wait\t";
 
 /// The saved speed of a run that plays at Auto and stops at its key moments.
 const AUTO_WITH_HOLDS: &str = "own";
@@ -64,6 +67,9 @@ impl OpenRun {
         for line in self.source.iter().flat_map(|source| source.text().split('\n')) {
             text.extend(["\n", SOURCE_PREFIX, line]);
         }
+        for Wait { action, delay } in self.source.iter().flat_map(|source| source.waits()) {
+            text += &format!("\n{WAIT_PREFIX}{action}\t{delay}");
+        }
         text
     }
 
@@ -82,7 +88,8 @@ impl OpenRun {
         let Some(current) = branches.next() else { return false };
         // `lines` would drop the carriage returns of a file from Windows.
         let source: Vec<&str> = text.split('\n').filter_map(|line| line.strip_prefix(SOURCE_PREFIX)).collect();
-        let source = (!source.is_empty()).then(|| Source::restore(source.join("\n")).into());
+        let waits = text.lines().filter_map(parse_wait).collect();
+        let source = (!source.is_empty()).then(|| Source::restore(source.join("\n"), waits).into());
         if self.open_snapshot(Snapshot { current, others: branches.collect(), undone, source }).is_err() {
             return false;
         }
@@ -150,4 +157,9 @@ fn parse_branch(line: &str) -> Option<SavedBranch> {
     let number = fields.next()?.parse().ok()?;
     let link = ShareLink::parse(fields.next()?).ok()?;
     Some(SavedBranch { number, link, name: fields.next().unwrap_or("").into() })
+}
+
+fn parse_wait(line: &str) -> Option<Wait> {
+    let (action, delay) = line.strip_prefix(WAIT_PREFIX)?.split_once('\t')?;
+    Some(Wait { action: action.parse().ok()?, delay: delay.parse().ok()? })
 }

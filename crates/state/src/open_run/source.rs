@@ -24,9 +24,17 @@ impl OpenRun {
 
     /// Drops the file, and says so, unless the next run's scenario is a variant of it.
     pub(super) fn keep_source_for(&mut self, next: &Scenario) {
-        if self.source.take_if(|_| !keeps_story(&self.setup.scenario, next)).is_some() {
+        if self.source.take_if(|source| !keeps_story(source, &self.setup.scenario, next)).is_some() {
             self.show_notice(t!("files-source-left").into());
         }
+    }
+
+    /// If `next` is a variant of the file, makes each `wait` count from the event that the file names, wherever that is now.
+    pub(super) fn retime_waits(&self, mut next: Recording) -> Recording {
+        if let Some(source) = self.source().filter(|source| keeps_story(source, &self.setup.scenario, &next.scenario)) {
+            source.retime_waits(&mut next);
+        }
+        next
     }
 
     /// The file that the run came from, without the changes made since.
@@ -50,9 +58,12 @@ impl OpenRun {
 }
 
 /// Whether a changed scenario is still the same file, because it has the same algorithm, texts and script.
-fn keeps_story(before: &Scenario, after: &Scenario) -> bool {
+fn keeps_story(source: &Source, before: &Scenario, after: &Scenario) -> bool {
+    let is_wait = |index| source.waits().iter().any(|wait| wait.action == index);
+    let mut entries = before.script.iter().zip(&after.script).enumerate();
     before.algorithm == after.algorithm
         && (&before.title, &before.description) == (&after.title, &after.description)
-        && (&before.initial, &before.script) == (&after.initial, &after.script)
+        && (&before.initial, before.script.len()) == (&after.initial, after.script.len())
+        && entries.all(|(index, (old, new))| old.action == new.action && (old.trigger == new.trigger || is_wait(index)))
         && (&before.captions, &before.figure, before.until) == (&after.captions, &after.figure, after.until)
 }

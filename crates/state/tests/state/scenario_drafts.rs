@@ -7,7 +7,7 @@ use conclave_engine::scenarios::builtin::BuiltinScenario;
 use conclave_engine::sim::{Fault, Target};
 use conclave_formats::Setup;
 use conclave_formats::link::ShareLink;
-use conclave_state::scenario_drafts::ScenarioDrafts;
+use conclave_state::scenario_drafts::{ScenarioDrafts, add_applied_text};
 
 fn run(seed: u64) -> Recording {
     Recording::new(Scenario { seed, ..Scenario::new(Algorithm::first()) })
@@ -88,4 +88,18 @@ fn no_discarded_draft_is_dropped_or_pending() {
         assert!(!drafts.has_pending());
     }
     assert_eq!(drafts.serialize().unwrap().matches("draft ").count(), 120);
+}
+
+#[test]
+fn a_new_tab_reaches_the_last_applied_texts_after_its_own_drafts() {
+    let applied = (1..=25).chain([24]).fold(String::new(), |list, number| add_applied_text(&list, &number.to_string()));
+    let mut drafts = typed(&run(1), "own").with_applied(&applied);
+    let mut shown = vec![String::new()];
+    for _ in 0..21 {
+        drafts.bring_back(&run(2), shown.last().unwrap());
+        shown.push(drafts.of(&run(2)).unwrap().into());
+    }
+    assert_eq!(shown[1..5], ["own", "24", "25", "23"]);
+    assert_eq!(shown[21], "6");
+    assert!(!ScenarioDrafts::default().with_applied(&applied).has_pending());
 }

@@ -25,6 +25,17 @@ pub struct FoldedAccount {
     pub rows: Vec<Row>,
 }
 
+impl FoldedAccount {
+    /// One line, for a view that has room only for the account which began at `shown`. `None` if this one was over by then.
+    pub fn describe_overlap(&self, shown: Mark) -> Option<String> {
+        if self.began > shown {
+            return Some(t!("answer-since-then", action = &self.action));
+        }
+        let overlaps = self.is_live || self.began.at == shown.at;
+        overlaps.then(|| t!("answer-before-that", action = &self.action, result = &self.result))
+    }
+}
+
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Earlier {
     /// The latest ones, oldest first. A failover in progress is always the last.

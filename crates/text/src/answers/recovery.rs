@@ -65,7 +65,7 @@ impl Teller<'_> {
             Some(self.action_row(String::new())),
             self.learned_row(recovery),
             self.discard_row(recovery, &discarded),
-            self.catch_up_row(recovery, &fetched),
+            self.catch_up_row(recovery, &fetched).filter(|row| !row.is_routine || self.account.harm.is_none()),
             self.leftover_row(recovery),
             self.stranded_row(recovery),
             self.recovery_wait(recovery),
@@ -95,7 +95,11 @@ impl Teller<'_> {
     fn learned_row(&self, recovery: &Recovery) -> Option<Row> {
         if let Some(step_down) = recovery.step_down {
             let mark = Mark { at: step_down.at, event: step_down.step };
-            let title = t!("answer-stepped-down", node = step_down.node, after = self.after(mark));
+            let title = if self.account.harm.is_some_and(|write| write.writer == step_down.node) {
+                t!("answer-stepped-down-too-late", node = step_down.node)
+            } else {
+                t!("answer-stepped-down", node = step_down.node, after = self.after(mark))
+            };
             let reason = sentence_case(&describe_cause(self.words, self.sim, step_down.cause)) + ".";
             return Some(Row::new(RowKind::Learned, Some(mark), title, vec![reason]));
         }

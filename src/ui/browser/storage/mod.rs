@@ -9,6 +9,7 @@
 //! | Progress | The changes are merged. |
 //! | Code drafts | The editor shows the change, and keeps both versions after a conflict. |
 //! | Scenes | The scene editor shows the change. An unsaved copy gains the other tab's scenes. |
+//! | Applied scenario texts | Each tab adds its own to the list. |
 //! | Answers and new exercises | Each tab keeps its own version, and the page lists the others. |
 //!
 //! The open run with its file, logs, drafts of scenario text and form fields are in each tab's session storage.

@@ -113,8 +113,10 @@ impl ButtonAction {
         let leader = session.leader();
         let needs_recovery = leader.is_none() || untrack(|| next_suggestion(session)) == Suggestion::Restart;
         session.with_sim(|sim| {
-            let first =
-                |status| sim.topology().all().find(|&node| needs_recovery && status_of(sim, node) == Some(status));
+            // A second tap on the same button undoes the first.
+            let lost_leader = sim.facts().tenures().last().map(|tenure| tenure.process).filter(|_| leader.is_none());
+            let candidates = || lost_leader.into_iter().chain(sim.topology().all()).filter(|_| needs_recovery);
+            let first = |status| candidates().find(|&node| status_of(sim, node) == Some(status));
             let waiting = match self {
                 ButtonAction::CrashOrRestart => first(Status::Down),
                 ButtonAction::PauseOrResume => paused_stale_leader(sim).or_else(|| first(Status::Paused)),

@@ -66,7 +66,11 @@ fn is_exploring(session: Session) -> bool {
 
 fn question(session: Session, suggestion: Suggestion, is_untouched: bool) -> &'static str {
     let has_leader = session.leader().is_some();
-    let watch = if session.playing().get() { t!("hint-watch") } else { t!("hint-play") };
+    let watch = match session.playing().get() {
+        false => t!("hint-play"),
+        true if has_workload(session) && session.with_sim(|sim| sim.is_store_fenced()) => t!("hint-watch-fencing"),
+        true => t!("hint-watch"),
+    };
     match suggestion {
         Suggestion::Crash if has_regions(session) => t!("controls-try-region"),
         Suggestion::Crash => t!("controls-try-crash"),

@@ -19,6 +19,7 @@ use conclave_engine::scenarios::ScenarioError;
 use conclave_formats::document::{DocumentError, validate_scenario};
 use conclave_formats::url::PageKind;
 use conclave_state::open_run::OpenRun;
+use conclave_state::scenario_drafts::ScenarioDrafts;
 use conclave_text::messages::{describe_scenario_error, scenario_editor};
 use conclave_text::t;
 use leptos::html;
@@ -99,6 +100,11 @@ fn Editor(importer: Importer) -> impl IntoView {
         drafts::update(|drafts| drafts.bring_back(&session.recording(), &text.read_untracked()));
         show_run();
     };
+    let draft_status = move || match is_draft.get() {
+        true => t!("editor-draft"),
+        false if drafts::with(ScenarioDrafts::has_pending) => t!("editor-draft-of-other-run"),
+        false => t!("editor-current"),
+    };
     let has_other_draft = move || drafts::with(|drafts| drafts.has_other_than(&text.read()));
 
     // Don't take focus on a small screen, where that opens the on-screen keyboard.
@@ -135,6 +141,7 @@ fn Editor(importer: Importer) -> impl IntoView {
             let before = session.recording();
             match apply_run(session, &run, &typed) {
                 Ok(message) => {
+                    drafts::remember_applied(&typed);
                     drafts::update(|drafts| {
                         drafts.set(&before, None);
                         drafts.set_aside(&run);
@@ -201,7 +208,7 @@ fn Editor(importer: Importer) -> impl IntoView {
             <p class="hint">{t!("editor-hint")}</p>
             {move || rewrites.get().map(|notice| view! { <p class="hint" data-what="rewrites">{notice}</p> })}
             <div class="text-draft" class:is-draft=is_draft>
-                <p>{move || if is_draft.get() { t!("editor-draft") } else { t!("editor-current") }}</p>
+                <p>{draft_status}</p>
                 <button class="btn quiet" class:gone=move || !is_draft.get() data-act="DiscardText" on:click=discard>{t!("editor-discard")}</button>
                 <button class="btn quiet" class:gone=move || !has_other_draft() data-act="EarlierText" on:click=bring_back>{t!("editor-earlier-draft")}</button>
             </div>

@@ -17,7 +17,7 @@ pub fn inline_marks(session: Session, signals: StageSignals) -> ViewFn {
     let turn =
         Memo::new(move |_| (session.generation().get(), session.with_sim_tracked(|sim| sim.history().actions.len())));
     let marks = Memo::new(move |_| first.write_value().select(signals.current_marks.get(), turn.get()));
-    let mark = |entry: LegendEntry| view! { <span class="inline-mark">{symbol(&entry)}{entry.name.clone()}</span> };
+    let mark = |entry: LegendEntry| view! { <span class="inline-mark">{symbol(&entry)}<span>{entry.name.clone()}</span></span> };
     ViewFn::from(move || move || marks.get().into_iter().map(mark).collect_view())
 }
 

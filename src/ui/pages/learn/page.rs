@@ -151,7 +151,7 @@ fn LearnApp() -> impl IntoView {
     let layout = move || if has_stage.get() && !has_inline_stage.get() { "walk" } else { "paper" };
     let is_projecting = Memo::new(move |_| preferences.presentation.get() && has_stage.get());
     // Presentation mode and Step by step have layouts of their own.
-    let is_framed = move || !is_projecting.get() && !session.stepping().get();
+    let has_card = move || !is_projecting.get() && !session.stepping().get();
     let track_text = move || {
         session.headline().track();
         player.track_position();
@@ -163,7 +163,7 @@ fn LearnApp() -> impl IntoView {
             data-shape=layout
             data-controls=move || route.with(|route| route.view.controls.name())
             class:projecting=is_projecting
-            class:framed=is_framed
+            class:has-card=has_card
             class:in-lesson=is_lesson
             class:has-system=has_system
             class:in-design=is_design

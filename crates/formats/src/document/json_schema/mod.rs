@@ -93,7 +93,7 @@ fn top_level_field(name: &str) -> Value {
             reference("process"),
         ),
         "until" => (
-            "When figures, GIFs and `run` end (10 s by default for `run`). Links and still images show this moment.",
+            "When figures, GIFs and `run` end (10 s by default for `run`). The CLI's links and still images show this moment.",
             reference("duration"),
         ),
         "settings" => (

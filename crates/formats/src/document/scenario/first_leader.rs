@@ -39,7 +39,7 @@ impl Run<'_> {
     /// The run's first leader, if it elects one within a limit. Adds its cost to `steps`.
     fn first_leader(&self, steps: &mut u64) -> Option<ProcessId> {
         let mut recording = self.recording.clone();
-        for wait in find_waits(&self.document, &self.recording) {
+        for (wait, _) in find_waits(&self.document, &self.recording) {
             let Some(ScriptTrace { lines, sim, .. }) = wait.resolve(&mut recording) else { break };
             *steps += sim.step_count();
             // The later waits can't affect an election that is over.

@@ -18,7 +18,7 @@ pub(crate) mod script;
 pub(super) mod targets;
 pub(super) mod triggers;
 pub(crate) mod tune_action;
-mod waits;
+pub(super) mod waits;
 pub(crate) mod writer;
 
 use super::aliases;

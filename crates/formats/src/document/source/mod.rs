@@ -7,9 +7,11 @@
 mod rewrite;
 mod script;
 
+use super::parse::remove_extension_fields;
 use super::scenario::first_leader::FIRST_LEADER_FIELD;
+use super::scenario::waits::{Wait, find_waits, retime_waits};
 use super::scenario::writer::file_to_json;
-use super::{aliases, parse_scenario, scenario_from_json};
+use super::{Located, aliases, parse_scenario, scenario_from_json};
 use crate::syntax::parser::{self, Json, Member, Value, first_significant_char};
 use crate::syntax::{
     extract_fenced_block, json_pretty, keep_comments, to_json_line, to_yaml, unwrap_pasted_text, update_text,
@@ -25,21 +27,38 @@ pub struct Source {
     text: String,
     /// The run that the text gives. Parsing can take long, because it simulates each `wait`.
     original: OnceCell<Recording>,
+    /// The waits that the parser turned into fixed times.
+    waits: Vec<Wait>,
+    /// Every run can start over. The pointer keeps this code out of the first load.
+    retime: fn(&[Wait], &mut Recording),
 }
 
 impl Source {
     /// The file in a text that was imported or applied, and parsed to `original`.
     pub fn new(text: &str, original: Recording) -> Source {
-        Source { text: document_in(text), original: original.into() }
+        let text = document_in(text);
+        let mut written = parser::parse(&text).unwrap_or_default();
+        remove_extension_fields(&mut written);
+        let waits = find_waits(&Located::root(&written), &original).into_iter().map(|(wait, _)| wait).collect();
+        Source { original: original.into(), ..Source::restore(text, waits) }
     }
 
-    /// Takes back the result of `text`.
-    pub fn restore(text: String) -> Source {
-        Source { text, original: OnceCell::new() }
+    /// Takes back the results of `text` and `waits`.
+    pub fn restore(text: String, waits: Vec<Wait>) -> Source {
+        Source { text, original: OnceCell::new(), waits, retime: retime_waits }
     }
 
     pub fn text(&self) -> &str {
         &self.text
+    }
+
+    pub fn waits(&self) -> &[Wait] {
+        &self.waits
+    }
+
+    /// Gives the file's waits their times in `variant`, which has the file's script.
+    pub fn retime_waits(&self, variant: &mut Recording) {
+        (self.retime)(&self.waits, variant);
     }
 
     fn original(&self) -> Option<&Recording> {

@@ -87,16 +87,9 @@ fn written_entries<'a>(written: &'a Json, run: &Recording, generated: &'a [Json]
 
 /// The old entry that `new` starts with. Failing that, one that differs only in a caption that has since been edited.
 fn find_entry(old: &[WrittenEntry<'_>], new: &[Json]) -> Option<usize> {
-    let starts = |entry: &WrittenEntry<'_>, new: &[Json], key: fn(&Json) -> String| {
-        new.len() >= entry.generated.len() && entry.generated.iter().zip(new).all(|(old, new)| key(old) == key(new))
-    };
-    let is_still_there = |entry: &WrittenEntry<'_>| (0..new.len()).any(|at| starts(entry, &new[at..], to_json_line));
-    let same = old.iter().position(|entry| starts(entry, new, to_json_line));
-    same.or_else(|| old.iter().position(|entry| starts(entry, new, without_caption) && !is_still_there(entry)))
-}
-
-fn without_caption(entry: &Json) -> String {
-    to_json_line(&fields(entry).iter().filter(|field| field.name != CAPTION_FIELD).cloned().collect::<Json>())
+    let is_still_there = |entry: &WrittenEntry<'_>| (0..new.len()).any(|at| entry.starts(&new[at..], true));
+    let same = old.iter().position(|entry| entry.starts(new, true));
+    same.or_else(|| old.iter().position(|entry| entry.starts(new, false) && !is_still_there(entry)))
 }
 
 fn fields(entry: &Json) -> &[Member] {
@@ -104,6 +97,18 @@ fn fields(entry: &Json) -> &[Member] {
 }
 
 impl WrittenEntry<'_> {
+    /// Whether the generated entries `new` start with this one. The time of a `wait` depends on the run, so it may differ.
+    fn starts(&self, new: &[Json], compares_captions: bool) -> bool {
+        let has_wait = self.written.member(WAIT_FIELD).is_some();
+        let is_ignored = |field: &Member| match field.name.as_str() {
+            CAPTION_FIELD => !compares_captions,
+            name => has_wait && name == "at",
+        };
+        let key =
+            |entry: &Json| to_json_line(&fields(entry).iter().filter(|it| !is_ignored(it)).cloned().collect::<Json>());
+        new.len() >= self.generated.len() && self.generated.iter().zip(new).all(|(old, new)| key(old) == key(new))
+    }
+
     /// The written entry with the caption of the generated entries `new`.
     fn updated(&self, new: &[Json], pins_wait: bool) -> Json {
         let caption = |entries: &[Json]| Some(entries.last()?.member(CAPTION_FIELD)?.json.value.clone());

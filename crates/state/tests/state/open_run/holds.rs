@@ -129,3 +129,10 @@ fn the_users_own_failover_leaves_time_to_read_who_noticed() {
     }
     assert!((2 * SECOND..5 * SECOND).contains(&shown), "{shown}");
 }
+
+#[test]
+fn another_algorithm_plays_after_a_hold() {
+    let mut run = held();
+    run.change_setup(setup("bully"));
+    assert!(run.is_playing());
+}

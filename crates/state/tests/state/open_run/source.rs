@@ -8,6 +8,7 @@ use conclave_formats::document::{Rewrite, format_scenario_json, parse_scenario, 
 use conclave_formats::figure_draft::{actions_as_script, as_figure, code_block, figure_text};
 use conclave_formats::syntax::parser::{self, Json, Value};
 use conclave_formats::syntax::to_json_line;
+use conclave_state::timeout_tuning::{Timeout, replay};
 use conclave_test_support::repo::{entries, path, read};
 
 const STORY: &str = r#"# Who wins?
@@ -279,5 +280,35 @@ fn a_pasted_file_loses_only_what_surrounds_it() {
     let quoted: String = STORY.lines().map(|line| format!("> {line}\n")).collect();
     for pasted in [format!("Try this:\n\n```yaml\n{STORY}```\nBye"), code_block(STORY.trim_end()), quoted] {
         assert_eq!(opened(&pasted).file().text, STORY);
+    }
+}
+
+#[test]
+fn a_wait_follows_its_event_when_the_run_restarts_with_another_timeout_or_seed() {
+    let text = r#"algorithm: raft
+script:
+  - { at: 2s, crash: leader }
+  - { when: elected, caption: "{leader} takes over" }
+  - { wait: 300ms, request: x=1 } # to the new leader
+  - { wait: 1s, restart: leader }
+"#;
+    let slide_timeout: fn(&mut OpenRun) = |run| {
+        let longest = Timeout::of(run.sim()).unwrap().choices(&run.setup().scenario).pop().unwrap();
+        let replay = replay(run.recording(), &longest, 0).unwrap();
+        run.replay_variant(replay.recording, replay.from);
+    };
+    let change_seed: fn(&mut OpenRun) = |run| {
+        let mut setup = run.setup().clone();
+        setup.scenario.seed += 1;
+        run.change_setup(setup);
+    };
+    let mut run = opened(text);
+    for change in [slide_timeout, change_seed, slide_timeout] {
+        let mut changed = reloaded(&run);
+        change(&mut changed);
+        assert!(checked_text(&changed).contains(text.strip_prefix("algorithm: raft\n").unwrap()));
+        assert_eq!(changed.file().rewrites, []);
+        assert_ne!(changed.setup().scenario.script, opened(text).setup().scenario.script);
+        run = changed;
     }
 }

@@ -179,3 +179,28 @@ fn details_have_the_rows_of_the_story_and_their_events() {
         assert!(!section.steps.is_empty(), "{}", section.text);
     }
 }
+
+#[test]
+fn a_resumed_leader_steps_down_too_late_for_its_write() {
+    let script = "when: at work after 3 writes, pause: leader; after: 2s, resume: leader";
+    for (fencing, result) in [("off", "was sold twice"), ("on", "Fencing stopped the double sale")] {
+        let mut player = play(&format!("raft, work: {{job: database}}, store: {{fencing: {fencing}}}"), script, 1);
+        step_until(&mut player, |sim| sim.store().stats.corrupted + sim.store().stats.rejected > 0);
+        assert_story(&player, &["resumed", "stepped down too late to stop its write", result]);
+        assert!(!story(&player).contains("up to date"), "{}", story(&player));
+    }
+}
+
+#[test]
+fn a_view_of_one_account_names_the_actions_that_overlap_it() {
+    let overlap = |script: &str, seconds| {
+        let player = play("raft, first_leader: 1", script, seconds);
+        let shown = answer(&words(&player), player.sim()).account.unwrap().rows[0].mark.unwrap();
+        earlier_accounts(&words(&player), player.sim(), 1).accounts[0].describe_overlap(shown)
+    };
+    assert_eq!(overlap(BOTH_SIDES, 6), None);
+    let at_once = overlap(&BOTH_SIDES.replace("5s", "4s"), 6).unwrap();
+    assert!(at_once.starts_with("Before that: The scenario sent x=1"), "{at_once}");
+    let live = overlap("at: 2s, crash: 2; at: 2990ms, crash: 1; at: 2995ms, restart: 2", 3).unwrap();
+    assert!(live.starts_with("Before that: The scenario crashed leader N1."), "{live}");
+}
