@@ -115,7 +115,7 @@ async function main() {
 }
 
 // A reader such as `head` may close the pipe early.
-process.stdout.on("error", (error) => {
+process.stdout.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
   if (error.code !== "EPIPE") throw error;
 });
 

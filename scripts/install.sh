@@ -12,8 +12,8 @@ have cargo || fail "Rust is not installed. Install it from https://rustup.rs, op
 have cc || fail "A C compiler is not installed. Install one (Debian: sudo apt-get install build-essential, macOS: xcode-select --install), and run this again."
 have node || fail "Node.js is not installed. Install the LTS release from https://nodejs.org, and run this again."
 case $(node --version) in
-  v?.* | v1?.* | v20.?.* | v20.1[01].* | v21.*)
-    fail "Node.js $(node --version) is not supported. Conclave needs 20.12, 22 or newer. Install the LTS release from https://nodejs.org, and run this again." ;;
+  v?.* | v1?.* | v2[0-5].*)
+    fail "Node.js $(node --version) is not supported. Conclave needs 26 or newer. Install the LTS release from https://nodejs.org, and run this again." ;;
 esac
 
 target() {

@@ -22,4 +22,4 @@ jobs:
     with: { name: stable-rust, command: make test, rust: stable, node: latest }
   oldest-node:
     uses: ./.github/workflows/test-job.yml
-    with: { name: oldest-node, command: make test, node: 20.12.0 }
+    with: { name: oldest-node, command: make test, node: 26.0.0 }

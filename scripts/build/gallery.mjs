@@ -1,7 +1,7 @@
 // Publishes the gallery of figures: each scenario file for authors to copy, and one index for the Share dialog.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import yaml from "js-yaml";
+import * as yaml from "js-yaml";
 
 const FIGURES = join(import.meta.dirname, "../../assets/figures");
 

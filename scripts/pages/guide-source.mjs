@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import GithubSlugger from "github-slugger";
-import yaml from "js-yaml";
+import * as yaml from "js-yaml";
 import { Marked } from "marked";
 import { SOURCE_LANGUAGE } from "../locales.mjs";
 

@@ -1,5 +1,5 @@
 // The Figure tab of the Share dialog. The logic behind it and the gallery's captions are tested natively.
-import yaml from "js-yaml";
+import * as yaml from "js-yaml";
 import { marked } from "marked";
 import { TextEditor } from "./pages/files.mjs";
 import { PlayPage } from "./pages/play.mjs";

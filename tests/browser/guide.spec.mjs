@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import yaml from "js-yaml";
+import * as yaml from "js-yaml";
 import { readGuide } from "../../scripts/pages/guide-source.mjs";
 import { VIEWPORTS } from "./support/screens.mjs";
 import { BUILD, expect, test } from "./support/test.mjs";

@@ -6,7 +6,7 @@ import { delimiter, dirname, join } from "node:path";
 import { findChromium, findProgram } from "../../scripts/find-program.mjs";
 import { ROOT, projectFiles } from "../../scripts/project-files.mjs";
 
-const OLDEST_NODE = "20.12";
+const OLDEST_NODE = "26.0";
 const IS_ROOT = process.getuid() === 0;
 const NOBODY = 65534;
 const FINDER_FILE = Buffer.from([0, 0, 0, 1, 0xff]);

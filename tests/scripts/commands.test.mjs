@@ -78,6 +78,6 @@ test("make golden passes if a test only read a file before it was regenerated", 
 test("the installer accepts only the versions of Node.js that can run the build", (t) => {
   const isAccepted = (version) =>
     run(t, "scripts/install.sh", { "bin/node": `echo v${version}`, "bin/npm": "true" }).status === 0;
-  const versions = ["8.17.0", "18.20.4", "20.0.0", "20.11.1", "20.12.0", "21.1.0", "22.0.0", "26.1.0"];
-  assert.deepEqual(versions.filter(isAccepted), ["20.12.0", "22.0.0", "26.1.0"]);
+  const versions = ["8.17.0", "18.20.4", "20.12.0", "25.9.0", "26.0.0", "30.1.0"];
+  assert.deepEqual(versions.filter(isAccepted), ["26.0.0", "30.1.0"]);
 });

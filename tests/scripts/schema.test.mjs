@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import Ajv from "ajv";
-import yaml from "js-yaml";
+import * as yaml from "js-yaml";
 
 const read = (path) => readFileSync(path, "utf8");
 const filesIn = (directory) => readdirSync(directory, { recursive: true }).map((name) => `${directory}/${name}`);

@@ -12,11 +12,11 @@ runs:
     - name: Install Rust
       shell: bash
       env:
-        RUST_VERSION: ${{ inputs.rust || '1.95.0' }}
+        RUST_VERSION: ${{ inputs.rust || '1.100.1' }}
       run: |
         rustup toolchain install "$RUST_VERSION" --profile minimal --component clippy,rustfmt --no-self-update
         echo "RUSTUP_TOOLCHAIN=$RUST_VERSION" >> "$GITHUB_ENV"
     - uses: actions/setup-node@v5
       with:
-        node-version: ${{ inputs.node || '24.24.0' }}
+        node-version: ${{ inputs.node || '26.15.1' }}
         package-manager-cache: false

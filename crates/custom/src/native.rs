@@ -72,7 +72,7 @@ fn serve(requests: &Receiver<String>, replies: &Sender<Result<String, Abort>>) -
     runtime.set_max_stack_size(STACK_BYTES);
     let polls_left = Arc::new(AtomicU32::new(u32::MAX));
     let budget = Arc::clone(&polls_left);
-    let take_poll = move || budget.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |left| left.checked_sub(1));
+    let take_poll = move || budget.try_update(Ordering::Relaxed, Ordering::Relaxed, |left| left.checked_sub(1));
     runtime.set_interrupt_handler(Some(Box::new(move || take_poll().is_err())));
     Context::full(&runtime)?.with(|context| {
         let mut options = EvalOptions::default();

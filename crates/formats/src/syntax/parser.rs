@@ -189,6 +189,12 @@ mod tests {
     }
 
     #[test]
+    fn a_json_string_may_contain_a_typed_tab_or_line_break() {
+        let json = parse("// Mine\n{\"title\": \"a\tb\nc\"}").unwrap();
+        assert_eq!(json.member("title").unwrap().json.value, Value::String("a\tb\nc".into()));
+    }
+
+    #[test]
     fn depth_size_and_alias_limits_are_enforced() {
         assert!(parse(&("[".repeat(64) + &"]".repeat(64))).is_ok());
         for text in [
