@@ -22,7 +22,7 @@ answer-refused-result = Das wurde abgelehnt.
 
 answer-earlier = Frühere Aktionen
 answer-before-that = Davor: { $action } { $result }
-answer-since-then = Seitdem: { $action }
+answer-meanwhile = Währenddessen: { $action }
 answer-show-all = Alle { $count }
 answer-show-fewer = Weniger anzeigen
 answer-omitted = Die { $count } davor stehen in der Zeitleiste.
@@ -335,7 +335,7 @@ answer-stored =
     }
 answer-stored-by-all = Auf allen { $count } Knoten gespeichert
 answer-needs-majority = Ein Commit braucht Kopien auf { $needs } der { $total } stimmberechtigten Knoten.
-answer-needs-isr = Mit acks=all braucht es eine Kopie auf jedem In-Sync-Replikat: { $nodes }.
+answer-needs-isr = Mit acks=all braucht es eine Kopie auf jedem Replikat, das { $leader } zur ISR zählt: { $nodes }.
 answer-needs-standby = Im synchronen Modus braucht es eine Kopie auf dem Standby, { $nodes }.
 answer-needs-replica = Im strikten Modus braucht es eine Kopie auf einem Replikat.
 answer-needs-nobody =

@@ -176,6 +176,7 @@ failover-silence-clock = die Uhr von { $node } ging falsch
 ## Who noticed
 
 failover-noticed = { $node } bemerkte es { $after }
+failover-stopped-leading = { $node } gab die Führung { $after } ab
 failover-waited = Timeout bei { $node } nach { $time } Wartezeit
 failover-went-first = { $node } begann nach { $time }
 failover-gave-way = { $node } gab { $after } auf

@@ -24,7 +24,7 @@ answer-refused-result = It was refused.
 
 answer-earlier = Earlier actions
 answer-before-that = Before that: { $action } { $result }
-answer-since-then = Since then: { $action }
+answer-meanwhile = Meanwhile: { $action }
 answer-show-all = All { $count }
 answer-show-fewer = Show fewer
 answer-omitted = The timeline shows the { $count } before these.
@@ -341,7 +341,7 @@ answer-stored =
     }
 answer-stored-by-all = All { $count } nodes stored it
 answer-needs-majority = To commit, it needs copies on { $needs } of the { $total } voters.
-answer-needs-isr = With acks=all, it needs a copy on every in-sync replica: { $nodes }.
+answer-needs-isr = With acks=all, it needs a copy on every replica that { $leader } counts as in sync: { $nodes }.
 answer-needs-standby = In synchronous mode, it needs a copy on the standby, { $nodes }.
 answer-needs-replica = In strict mode, it needs a copy on a replica.
 answer-needs-nobody =

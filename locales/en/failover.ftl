@@ -176,6 +176,7 @@ failover-silence-clock = { $node }'s clock ran at the wrong rate
 ## Who noticed
 
 failover-noticed = { $node } noticed { $after }
+failover-stopped-leading = { $node } stopped leading { $after }
 failover-waited = { $node } timed out after waiting { $time }
 failover-went-first = { $node } acted after { $time }
 failover-gave-way = { $node } gave way { $after }

@@ -40,12 +40,12 @@ test("earlier accounts fold into lines that open, and lost data keeps its mark",
 test("a phone's card names a failover that goes on behind the latest action", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open(undefined, { firstVisit: true });
-  await play.crashNode(2);
-  await play.seek(2000);
-  await play.crashNode(1);
-  await play.press("2", "k");
+  await play.crashLeader();
+  await play.seek(950);
+  await play.press("2");
+  await play.writeButtons.click();
   const overlappingAction = play.story.locator(".overlapping-action");
-  await expect(play.answerRows.first()).toContainText("You restarted N2");
+  await expect(play.answerRows.first()).toContainText("You sent x=1 to N2");
   await expect(overlappingAction).toBeHidden();
   await showOn(page, "phone");
   await expect(overlappingAction).toHaveText(/^Before that: You crashed leader N1/);

@@ -206,3 +206,17 @@ test("when etcd goes down with one of two sites, the hint offers a tiebreaker", 
   await play.closeWhyButton.click();
   await expect(play.whyButton).toBeFocused();
 });
+
+test("edits that started a run don't return with the run that they were typed for", async ({ page }) => {
+  const play = new PlayPage(page);
+  const setup = new ClusterSetup(play);
+  await play.open();
+  await setup.open();
+  await setup.fill({ "Name, N2": "bert" });
+  await setup.start();
+  await expect(play.stage.node(2)).toHaveAccessibleName(/^bert/);
+  await page.goBack();
+  await expect(play.stage.node(2)).toHaveAccessibleName(/^N2/);
+  await setup.open();
+  await expect(setup.field("Name, N2")).not.toHaveValue("bert");
+});

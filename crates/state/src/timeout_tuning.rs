@@ -7,6 +7,7 @@ use conclave_engine::sim::faults::descriptions::FieldRef;
 use conclave_engine::sim::{
     Fault, MessageSelector, Micros, NetworkConfig, ProcessId, SettingScope, Simulation, Target, Value,
 };
+use conclave_formats::document::Source;
 
 /// The slider's stops, in percent of the preset's timeout.
 const SCALES: [u64; 9] = [25, 35, 50, 70, 100, 140, 200, 300, 400];
@@ -82,12 +83,15 @@ pub struct Replay {
 /// Plays the user's faults again under `timeout` and a packet `loss` in parts per million. `None` if that is invalid.
 ///
 /// Another timeout elects other leaders at other times. So a fault that struck a settled cluster waits for one, and a
-/// fault that struck the leader strikes whichever node leads then.
-pub fn replay(original: &Recording, timeout: &Timeout, loss: u32) -> Option<Replay> {
-    let mut scenario = timeout.apply(&original.scenario);
-    scenario.network.loss = loss;
+/// fault that struck the leader strikes whichever node leads then. The waits of the run's `source` move with their events.
+pub fn replay(original: &Recording, source: Option<&Source>, timeout: &Timeout, loss: u32) -> Option<Replay> {
+    let mut variant = Recording::new(timeout.apply(&original.scenario));
+    variant.scenario.network.loss = loss;
+    if let Some(source) = source {
+        source.retime_waits(&mut variant);
+    }
     let mut before = Player::without_timeline(Recording::new(original.scenario.clone())).ok()?;
-    let mut after = Player::without_timeline(Recording::new(scenario)).ok()?;
+    let mut after = Player::without_timeline(variant).ok()?;
     let mut stand_ins: Vec<ProcessId> = before.sim().topology().nodes().collect();
     let mut from = 0;
     let mut skipped = 0;

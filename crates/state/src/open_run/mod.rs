@@ -171,7 +171,7 @@ impl OpenRun {
 
     /// Starts a new run. It keeps the speed if its algorithm and preset are the same.
     pub fn start_run(&mut self, mut setup: Setup) {
-        setup.scenario = self.retime_waits(Recording::new(setup.scenario)).scenario;
+        setup.scenario = self.retime_waits(setup.scenario);
         let resets_speed = self.setup.algorithm() != setup.algorithm()
             || self.setup.scenario.preset != setup.scenario.preset
             || setup.is_paper_figure();
@@ -197,7 +197,6 @@ impl OpenRun {
 
     /// Replaces the run with a variant of it, and seeks to the time `from`.
     pub fn replay_variant(&mut self, recording: Recording, from: Micros) {
-        let recording = self.retime_waits(recording);
         let setup = Setup { scenario: recording.scenario.clone(), builtin: self.setup.builtin };
         let Ok(player) = Player::new(recording) else { return };
         let source = self.source.take();

@@ -30,11 +30,12 @@ impl OpenRun {
     }
 
     /// If `next` is a variant of the file, makes each `wait` count from the event that the file names, wherever that is now.
-    pub(super) fn retime_waits(&self, mut next: Recording) -> Recording {
+    pub(super) fn retime_waits(&self, next: Scenario) -> Scenario {
+        let mut next = Recording::new(next);
         if let Some(source) = self.source().filter(|source| keeps_story(source, &self.setup.scenario, &next.scenario)) {
             source.retime_waits(&mut next);
         }
-        next
+        next.scenario
     }
 
     /// The file that the run came from, without the changes made since.

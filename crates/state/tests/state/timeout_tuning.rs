@@ -18,7 +18,7 @@ fn each_fault_strikes_the_leader_again_and_the_wait_follows_the_timeout() {
         let choices = current.choices(&run.recording().scenario);
         let position = choices.iter().position(|choice| *choice == current).unwrap();
         let waits = [position - 1, position + 2, position + 4].map(|index| {
-            let replay = replay(run.recording(), &choices[index], 0).unwrap();
+            let replay = replay(run.recording(), None, &choices[index], 0).unwrap();
             let mut player = Player::without_timeline(replay.recording).unwrap();
             player.advance(replay.from + 4 * choices[index].range.1);
             let failovers = &player.sim().accounts().failovers()[1..];
@@ -40,7 +40,8 @@ fn packet_loss_replaces_healthy_leaders_unless_the_timeout_is_long() {
     let choices = Timeout::of(run.sim()).unwrap().choices(&run.recording().scenario);
     let failovers = [2, 8].map(|index| {
         let mut player =
-            Player::without_timeline(replay(run.recording(), &choices[index], 300_000).unwrap().recording).unwrap();
+            Player::without_timeline(replay(run.recording(), None, &choices[index], 300_000).unwrap().recording)
+                .unwrap();
         player.advance(20 * SECOND);
         player.sim().accounts().failovers().len() - 1
     });
@@ -55,6 +56,6 @@ fn the_drop_of_one_message_is_counted_as_skipped() {
     }
     let id = run.sim().messages_in_flight().next().unwrap().message.id();
     run.apply_action(Fault::Drop(MessageSelector::One(id)));
-    let replay = replay(run.recording(), &Timeout::of(run.sim()).unwrap(), 10_000).unwrap();
+    let replay = replay(run.recording(), None, &Timeout::of(run.sim()).unwrap(), 10_000).unwrap();
     assert_eq!((replay.skipped, replay.recording.actions.len()), (1, 0));
 }

@@ -1,7 +1,7 @@
 //! Folds the accounts before the latest one into one line each.
 
 use super::{Teller, answer, loses_data, tell_entry};
-use crate::failover::Row;
+use crate::failover::{Row, RowKind};
 use crate::headline::status_title;
 use crate::lookup::Words;
 use crate::names::with_names;
@@ -29,9 +29,11 @@ impl FoldedAccount {
     /// One line, for a view that has room only for the account which began at `shown`. `None` if this one was over by then.
     pub fn describe_overlap(&self, shown: Mark) -> Option<String> {
         if self.began > shown {
-            return Some(t!("answer-since-then", action = &self.action));
+            return Some(t!("answer-meanwhile", action = &self.action));
         }
-        let overlaps = self.is_live || self.began.at == shown.at;
+        let is_request = self.rows.iter().any(|row| matches!(row.kind, RowKind::Stored | RowKind::Client));
+        let was_open = self.rows.iter().any(|row| row.mark.is_none_or(|mark| mark.at >= shown.at));
+        let overlaps = self.is_live || is_request && was_open;
         overlaps.then(|| t!("answer-before-that", action = &self.action, result = &self.result))
     }
 }

@@ -130,7 +130,9 @@ impl Teller<'_> {
         let (needs, total) = trail.quorum;
         let text = match trail.rule {
             Some(CommitRule::Majority) => t!("answer-needs-majority", needs, total),
-            Some(CommitRule::InSync { isr, .. }) => t!("answer-needs-isr", nodes = format_node_set(isr)),
+            Some(CommitRule::InSync { isr, .. }) => {
+                t!("answer-needs-isr", leader = trail.leader.unwrap_or(trail.receiver), nodes = format_node_set(isr))
+            }
             Some(CommitRule::Standbys(nodes)) => t!("answer-needs-standby", nodes = format_node_set(nodes)),
             Some(CommitRule::AnyReplica) => t!("answer-needs-replica").into(),
             Some(CommitRule::Alone) => t!("answer-needs-nobody", service = self.service),

@@ -39,6 +39,7 @@ impl Teller<'_> {
             {
                 t!("failover-reacted", node)
             }
+            Means::SteppedDown(_) => t!("failover-stopped-leading", node, after = self.after(detection.mark)),
             Means::Leaderless(_) => t!("failover-timed-out", node, after = self.after(detection.mark)),
             _ => t!("failover-noticed", node, after = self.after(detection.mark)),
         };

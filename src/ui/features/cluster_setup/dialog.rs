@@ -29,6 +29,7 @@ pub fn ClusterDialog(session: Session) -> impl IntoView {
         was_rejected.set(result.is_err());
         let Ok(setup) = result else { return focus(query(".cluster-form [aria-invalid=true]")) };
         open.set(false);
+        draft.forget();
         start_run(session, move |_| {
             session.set_playing(!prefers_reduced_motion() && !setup.asks_who_can_win());
             setup

@@ -41,6 +41,11 @@ impl Draft {
         });
     }
 
+    /// Call this once the edits are part of a run, so that they don't return with the run that they were typed for.
+    pub fn forget(self) {
+        tab_work::write(self.storage_key, None);
+    }
+
     pub fn discard(self) {
         self.form.set(self.origin.get_untracked());
     }

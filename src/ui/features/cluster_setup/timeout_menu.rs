@@ -36,7 +36,8 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
     let choice = Signal::derive(move || (timeouts[timeout.get()].clone(), losses[loss.get()]));
     let on_change = Callback::new(move |()| {
         let chosen = (timeout.get_untracked(), loss.get_untracked());
-        let Some(replay) = choice.with_untracked(|(timeout, loss)| replay(&original, timeout, *loss)) else { return };
+        let (timeout, loss) = choice.get_untracked();
+        let Some(replay) = session.with_run(|run| replay(&original, run.source(), &timeout, loss)) else { return };
         let recording = if chosen == start { original.clone() } else { replay.recording };
         autosave::with_history_entry(session, || session.replay_variant(recording, replay.from));
         session.set_playing(!prefers_reduced_motion());

@@ -9,6 +9,7 @@ mod script;
 
 use super::parse::remove_extension_fields;
 use super::scenario::first_leader::FIRST_LEADER_FIELD;
+use super::scenario::targets::process_to_json;
 use super::scenario::waits::{Wait, find_waits, retime_waits};
 use super::scenario::writer::file_to_json;
 use super::{Located, aliases, parse_scenario, scenario_from_json};
@@ -17,7 +18,8 @@ use crate::syntax::{
     extract_fenced_block, json_pretty, keep_comments, to_json_line, to_yaml, unwrap_pasted_text, update_text,
 };
 use conclave_engine::playback::{Recording, ScriptTrace, step_budget};
-use conclave_engine::scenarios::{ScriptLine, Trigger};
+use conclave_engine::scenarios::{Scenario, ScriptLine, Trigger};
+use conclave_engine::sim::ProcessId;
 use std::cell::OnceCell;
 
 pub use rewrite::{Rewrite, ScenarioText};
@@ -101,6 +103,7 @@ pub fn scenario_text(run: &Recording, source: &Source) -> ScenarioText {
     let run = &scenario_from_json(&after).unwrap_or_else(|_| run.clone());
     let mut changed = written.clone();
     apply_changes(&mut changed, &before, &after);
+    rename_first_leader(&mut changed, &original.scenario, &run.scenario);
     let with_script = |pins_waits| {
         let mut document = changed.clone();
         let rewrite = script::update(&mut document, &written, original, [&before, &after], pins_waits);
@@ -149,6 +152,16 @@ fn apply_changes(written: &mut Json, before: &Json, after: &Json) {
             Some(index) => apply_changes(&mut fields[index].json, old.unwrap_or(&Json::default()), &member.json),
             None => fields.push(Member::new(&member.name, member.json.clone())),
         }
+    }
+}
+
+/// No generated document has `first_leader`, so `apply_changes` misses a new name for that node.
+fn rename_first_leader(document: &mut Json, before: &Scenario, after: &Scenario) {
+    let Value::Map(fields) = &mut document.value else { return };
+    let Some(field) = fields.iter_mut().find(|field| field.name == FIRST_LEADER_FIELD) else { return };
+    let name = |node, scenario: &Scenario| process_to_json(ProcessId::Node(node), &scenario.labels).value;
+    if let Some(node) = (1..=before.nodes).find(|&node| name(node, before) == field.json.value) {
+        field.json.value = name(node, after);
     }
 }
 

@@ -1,11 +1,11 @@
 //! Applies the changes in a run's script to the entries that the author wrote, so that the others stay as they are.
 
-use super::{Rewrite, disable_field};
+use super::{Rewrite, apply_changes, disable_field};
 use crate::document::Located;
 use crate::document::parse::remove_extension_fields;
 use crate::document::scenario::figure::{CAPTION_FIELD, WITH_ACTION};
 use crate::document::scenario::script::line_entries;
-use crate::document::scenario::triggers::WAIT_FIELD;
+use crate::document::scenario::triggers::{TRIGGERS, WAIT_FIELD};
 use crate::syntax::parser::{Json, Member, Value};
 use crate::syntax::to_json_line;
 use conclave_engine::playback::Recording;
@@ -85,11 +85,20 @@ fn written_entries<'a>(written: &'a Json, run: &Recording, generated: &'a [Json]
     groups.into_iter().zip(entries(written)).map(pair).collect()
 }
 
-/// The old entry that `new` starts with. Failing that, one that differs only in a caption that has since been edited.
+/// How much a generated entry may have changed since it was written.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Change {
+    Nothing,
+    Caption,
+    /// Any value but its trigger, as when a node is renamed.
+    Values,
+}
+
+/// The old entry that `new` starts with. Failing that, the closest one that is no longer there unchanged.
 fn find_entry(old: &[WrittenEntry<'_>], new: &[Json]) -> Option<usize> {
-    let is_still_there = |entry: &WrittenEntry<'_>| (0..new.len()).any(|at| entry.starts(&new[at..], true));
-    let same = old.iter().position(|entry| entry.starts(new, true));
-    same.or_else(|| old.iter().position(|entry| entry.starts(new, false) && !is_still_there(entry)))
+    let is_gone = |entry: &WrittenEntry<'_>| !(0..new.len()).any(|at| entry.starts(&new[at..], Change::Nothing));
+    let find = |change| old.iter().position(|it| it.starts(new, change) && (change == Change::Nothing || is_gone(it)));
+    [Change::Nothing, Change::Caption, Change::Values].into_iter().find_map(find)
 }
 
 fn fields(entry: &Json) -> &[Member] {
@@ -97,26 +106,31 @@ fn fields(entry: &Json) -> &[Member] {
 }
 
 impl WrittenEntry<'_> {
-    /// Whether the generated entries `new` start with this one. The time of a `wait` depends on the run, so it may differ.
-    fn starts(&self, new: &[Json], compares_captions: bool) -> bool {
+    /// A generated entry without the time of its `wait`, which depends on the run.
+    fn without_wait(&self, entry: &Json) -> Json {
         let has_wait = self.written.member(WAIT_FIELD).is_some();
-        let is_ignored = |field: &Member| match field.name.as_str() {
-            CAPTION_FIELD => !compares_captions,
-            name => has_wait && name == "at",
+        fields(entry).iter().filter(|field| !has_wait || field.name != "at").cloned().collect()
+    }
+
+    /// Whether the generated entries `new` start with this one, apart from `change`.
+    fn starts(&self, new: &[Json], change: Change) -> bool {
+        let compared = |field: &Member| match field.name.as_str() {
+            CAPTION_FIELD if change != Change::Nothing => None,
+            name if change == Change::Values && !TRIGGERS.contains(&name) => Some(Member::new(name, "")),
+            _ => Some(field.clone()),
         };
         let key =
-            |entry: &Json| to_json_line(&fields(entry).iter().filter(|it| !is_ignored(it)).cloned().collect::<Json>());
+            |entry| to_json_line(&fields(&self.without_wait(entry)).iter().filter_map(compared).collect::<Json>());
         new.len() >= self.generated.len() && self.generated.iter().zip(new).all(|(old, new)| key(old) == key(new))
     }
 
-    /// The written entry with the caption of the generated entries `new`.
+    /// The written entry with the changes in the generated entries `new`.
     fn updated(&self, new: &[Json], pins_wait: bool) -> Json {
-        let caption = |entries: &[Json]| Some(entries.last()?.member(CAPTION_FIELD)?.json.value.clone());
-        let mut updated = fields(self.written).to_vec();
-        if caption(new) != caption(self.generated) {
-            updated.retain(|field| field.name != CAPTION_FIELD);
-            updated.extend(caption(new).map(|text| Member::new(CAPTION_FIELD, text)));
+        let mut changed = self.written.clone();
+        for (old, new) in self.generated.iter().zip(new) {
+            apply_changes(&mut changed, &self.without_wait(old), &self.without_wait(new));
         }
+        let mut updated = fields(&changed).to_vec();
         let has_action = fields(&new[0]).iter().any(|field| field.name != CAPTION_FIELD && !is_time(field));
         if pins_wait && has_action && self.written.member(WAIT_FIELD).is_some() {
             disable_field(&mut updated, WAIT_FIELD);

@@ -46,8 +46,9 @@ pub(super) fn legend_entry(picture: &Picture, color: Option<Term>) -> Option<Leg
 }
 
 impl Picture {
-    /// Whether the nodes have no room for their values, so that the board should show them instead.
+    /// Whether the nodes have no room for their values, so that the board should show them instead. On a phone, the
+    /// board would leave the nodes too small to tap.
     pub fn needs_board_for_values(&self) -> bool {
-        self.layout.arrangement.values.is_some_and(|place| place.needs_board)
+        !self.options.is_phone && self.layout.arrangement.values.is_some_and(|place| place.needs_board)
     }
 }

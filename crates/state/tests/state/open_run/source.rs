@@ -3,7 +3,7 @@
 use super::*;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::Figure;
-use conclave_engine::sim::Pcg;
+use conclave_engine::sim::{Pcg, ShortText};
 use conclave_formats::document::{Rewrite, format_scenario_json, parse_scenario, scenario_schema};
 use conclave_formats::figure_draft::{actions_as_script, as_figure, code_block, figure_text};
 use conclave_formats::syntax::parser::{self, Json, Value};
@@ -294,7 +294,7 @@ script:
 "#;
     let slide_timeout: fn(&mut OpenRun) = |run| {
         let longest = Timeout::of(run.sim()).unwrap().choices(&run.setup().scenario).pop().unwrap();
-        let replay = replay(run.recording(), &longest, 0).unwrap();
+        let replay = replay(run.recording(), run.source(), &longest, 0).unwrap();
         run.replay_variant(replay.recording, replay.from);
     };
     let change_seed: fn(&mut OpenRun) = |run| {
@@ -310,5 +310,36 @@ script:
         assert_eq!(changed.file().rewrites, []);
         assert_ne!(changed.setup().scenario.script, opened(text).setup().scenario.script);
         run = changed;
+    }
+}
+
+#[test]
+fn the_users_write_follows_the_leader_that_the_retimed_script_elects() {
+    let text = STORY.replace("[alice, bob, carol]", "[alice, bob, carol, dan, eve]");
+    let mut run = opened(&text);
+    run.seek(5 * SECOND);
+    run.apply_action(Fault::Write(ShortText::new("x=1").unwrap(), Target::Process(run.leader().unwrap())));
+    let original = run.recording().clone();
+    for timeout in Timeout::of(run.sim()).unwrap().choices(&original.scenario).iter().skip(3) {
+        let recording = replay(&original, run.source(), timeout, 0).unwrap().recording;
+        let write = recording.actions[0].clone();
+        run.replay_variant(recording, write.at);
+        assert_eq!(write.fault, Fault::Write(ShortText::new("x=1").unwrap(), Target::Process(run.leader().unwrap())));
+        assert_eq!(run.file().rewrites.iter().find(|&&it| it != Rewrite::FixedSeed), None, "{timeout:?}");
+    }
+}
+
+#[test]
+fn a_renamed_node_changes_only_its_name_in_the_file() {
+    let text = STORY.replace("crash: leader", "crash: bob").replace("restart: leader }", "restart: bob } # again");
+    let mut run = opened(&text);
+    let renamed = text.replace(": bob", ": bert").replace(" bob,", " bert,");
+    run.change_setup(Setup::from_scenario(parse_scenario(&renamed).unwrap().scenario));
+    let text = checked_text(&run);
+    assert_eq!(run.file().rewrites, []);
+    assert_eq!(to_json_line(&parser::parse(&text).unwrap()), to_json_line(&parser::parse(&renamed).unwrap()));
+    for (comment, subject) in [("# the point", "crash:"), ("# again", "restart:")] {
+        let lines: Vec<&str> = text.lines().skip_while(|line| !line.contains(comment)).take(2).collect();
+        assert!(lines.concat().contains(subject), "{text}");
     }
 }

@@ -95,9 +95,9 @@ fn a_write_shows_a_refusal_or_a_smaller_isr() {
     assert_story(&play(PATRONI, "at: 20s, request: x=1, to: follower", 21), &["refused x=1", "read-only"]);
     assert_story(&play("zab", "at: 2s, isolate: 5; at: 5s, request: x=1, to: 5", 6), &["N5 refused x=1", "no leader"]);
     let mut kafka = play("kafka", "at: 2s, crash: 3; at: 2100ms, request: x=1", 3);
-    assert_story(&kafka, &["x=1 can't commit", "in-sync replica: N1, N2, N3, N4 and N5"]);
+    assert_story(&kafka, &["x=1 can't commit", "counts as in sync: N1, N2, N3, N4 and N5"]);
     kafka.advance(2 * SECOND);
-    assert_story(&kafka, &["x=1 committed", "in-sync replica: N1, N2, N4 and N5"]);
+    assert_story(&kafka, &["x=1 committed", "counts as in sync: N1, N2, N4 and N5"]);
 }
 
 #[test]
@@ -201,6 +201,8 @@ fn a_view_of_one_account_names_the_actions_that_overlap_it() {
     assert_eq!(overlap(BOTH_SIDES, 6), None);
     let at_once = overlap(&BOTH_SIDES.replace("5s", "4s"), 6).unwrap();
     assert!(at_once.starts_with("Before that: The scenario sent x=1"), "{at_once}");
+    let in_flight = overlap("at: 2s, request: x=1; at: 2015ms, crash: 1", 6).unwrap();
+    assert_eq!(in_flight, "Before that: The scenario sent x=1 to N1. It committed.");
     let live = overlap("at: 2s, crash: 2; at: 2990ms, crash: 1; at: 2995ms, restart: 2", 3).unwrap();
     assert!(live.starts_with("Before that: The scenario crashed leader N1."), "{live}");
 }

@@ -10,7 +10,7 @@ const PATRONI: &str = "lease, nodes: 3, settings: {preset: patroni}, first_leade
 #[test]
 fn a_primary_notices_a_service_outage_when_it_steps_down() {
     let player = play(PATRONI, "at: 21s, crash: S1; at: 62s, restart: S1", 90);
-    assert_tells(&player, &["N1 noticed after 19 s. It stepped down"]);
+    assert_tells(&player, &["N1 stopped leading after 19 s. It stepped down"]);
 }
 
 #[test]
