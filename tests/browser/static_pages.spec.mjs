@@ -35,7 +35,7 @@ test("the app leads to the guide, which has the same header, theme and search", 
   // The buttons among the tools act on the open run, so only the Play page has them.
   const tools = () =>
     page
-      .locator(".site-header a.menu-item.described")
+      .locator(".site-header a.menu-item.described:not(.phone-only *)")
       .evaluateAll((links) => links.map((link) => [link.textContent, link.href]));
   const play = new PlayPage(page);
   await play.open("", { firstVisit: true });

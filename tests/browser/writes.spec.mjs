@@ -21,7 +21,11 @@ test("a crashed follower stalls Kafka, and the story and screen readers say why"
   await expect(play.title).toHaveText("Leader N1 can't commit");
   await expect(play.stallRows).toContainText(["You crashed N3", "waited for N3", "below its minimum", "must catch up"]);
   await play.closePanelButton("Inspect").click();
-  const check = () => expect(play.writeStatus).toBeInViewport({ ratio: 0.95 });
+  async function check({ viewport }) {
+    // A phone's card gives the rows its room first.
+    if (viewport === "phone") await play.writeStatus.scrollIntoViewIfNeeded();
+    await expect(play.writeStatus).toBeInViewport({ ratio: 0.95 });
+  }
   await checkScreens(page, { viewports: ["phone", "projector", "desktop"], check });
 });
 

@@ -56,10 +56,10 @@ fn read_children(rest: &mut &str) -> Vec<SvgNode> {
         }
         let (name, attributes) = tag.split_at(tag.find([' ', '/']).unwrap_or(tag.len()));
         let pieces: Vec<&str> = attributes.split('"').collect();
-        let pair = |pair: &[&str]| (pair[0].trim_matches([' ', '=']).to_owned(), pair[1].to_owned());
+        let pair = |&[name, value]: &[&str; 2]| (name.trim_matches([' ', '=']).to_owned(), value.to_owned());
         nodes.push(SvgNode::Element(SvgElement {
             tag: name.to_owned(),
-            attributes: pieces.chunks_exact(2).map(pair).collect(),
+            attributes: pieces.as_chunks::<2>().0.iter().map(pair).collect(),
             children: if tag.ends_with('/') { Vec::new() } else { read_children(rest) },
         }));
     }

@@ -23,8 +23,8 @@ impl ScenarioDrafts {
     /// Reads the text from `serialize`.
     pub fn restore(serialized: &str) -> ScenarioDrafts {
         let fields: Vec<String> = serde_json::from_str(serialized).unwrap_or_default();
-        let draft = |pair: &[String]| Draft { text: pair[0].clone(), run: in_current_spelling(&pair[1]) };
-        ScenarioDrafts(fields.chunks_exact(2).map(draft).collect())
+        let draft = |[text, run]: &[String; 2]| Draft { text: text.clone(), run: in_current_spelling(run) };
+        ScenarioDrafts(fields.as_chunks::<2>().0.iter().map(draft).collect())
     }
 
     /// Lets `bring_back` reach the texts in `applied`, which is a result of `add_applied_text`.

@@ -238,5 +238,5 @@ fn leads_to(player: &mut Player, fault: &Fault, is_wanted: fn(&dyn Simulation, &
 fn proposal(sim: &dyn Simulation, node: ProcessId) -> Option<Fault> {
     let earlier = sim.history().actions.iter().filter(|action| action.fault.is_write()).count();
     let value = t!("steps-values").split(' ').nth(earlier).map_or_else(|| format!("v{}", earlier + 1), Into::into);
-    Some(Fault::Write(ShortText::new(&value)?, Target::Process(node))).filter(|_| sim.node(node).is_up())
+    sim.node(node).is_up().then_some(Fault::Write(ShortText::new(&value)?, Target::Process(node)))
 }

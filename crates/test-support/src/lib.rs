@@ -14,3 +14,6 @@ pub mod sweep;
 pub mod tcp;
 pub mod toy;
 pub mod zab_ensemble;
+
+// Cargo.toml says why this is a dependency.
+use once_cell as _;

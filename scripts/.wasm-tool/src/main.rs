@@ -17,6 +17,8 @@ mod sizes;
 mod split;
 
 use anyhow::{Result, bail};
+// Cargo.toml says why this is a dependency.
+use hashbrown as _;
 use std::path::Path;
 use walrus::{ConstExpr, Element, ElementItems, Module};
 use wasm_bindgen_cli_support::Bindgen;

@@ -33,13 +33,15 @@ pub fn HeadlineView(
         Severity::Corruption => t!("panel-badge-corruption"),
         Severity::Violation => t!("panel-badge-violation"),
     };
+    // The label stays whole while a phone's panel covers the title and hides its glossary term.
+    let title = move || headline.with(|headline| headline.story_title().to_owned());
     view! {
         <div class="headline">
             <p class="warning-badge" hidden=move || !is_alarming(headline)>
                 <Icon glyph=Glyph::Alarm/>
                 <span>{badge}</span>
             </p>
-            <h1 class="headline-title" data-words=max_terms("1") inner_html=move || headline.with(|headline| escape_xml(headline.story_title()))></h1>
+            <h1 class="headline-title" aria-label=title data-words=max_terms("1") inner_html=move || escape_xml(&title())></h1>
             <div class="headline-body">
                 <WritesLine headline/>
                 {children.map(|children| children())}

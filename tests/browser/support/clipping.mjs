@@ -215,8 +215,8 @@ function findInPage(within) {
     );
     for (const control of controls) {
       const partInView = checkEdges(control);
-      // The box of a link that wraps includes its neighbors. The page's heading stays below a panel that covers it.
-      if (control.getClientRects().length === 1 && !control.matches("h1 .word")) checkCover(control, partInView);
+      // The box of a link that wraps includes its neighbors.
+      if (control.getClientRects().length === 1) checkCover(control, partInView);
       checkHeight(control);
     }
     checkMainButton(controls);

@@ -246,7 +246,7 @@ fn check_scenario(document: &str) -> BTreeSet<&'static str> {
                 let damages = [damage_for(fault, target), Some(Fault::Crash(target)), Some(fault.clone())];
                 for earlier in [None].into_iter().chain(damages.iter().flatten().map(Some)) {
                     match cluster.try_action(earlier, fault) {
-                        Ok(true) => effective.extend(Some(fault.id()).filter(|_| target == OUTSIDER)),
+                        Ok(true) => effective.extend((target == OUTSIDER).then_some(fault.id())),
                         Ok(false) if is_true_anyway(earlier, fault) => {}
                         Ok(false) => {
                             problems.push(format!("{fault:?} after {earlier:?} is accepted, but does nothing"))

@@ -148,7 +148,7 @@ impl ClusterForm {
             | FormInput::Tcp
             | FormInput::Log(_) => None,
             FormInput::NodeTimeout(_) if self.shared_timeout_reason().is_some() || self.is_patroni() => None,
-            FormInput::ServiceMembers(_) => Some(&service::MEMBER_COUNT).filter(|_| self.topology().servers > 0),
+            FormInput::ServiceMembers(_) => (self.topology().servers > 0).then_some(&service::MEMBER_COUNT),
             FormInput::Setting(id) | FormInput::NodeSetting(_, id) => find(&[id]),
             FormInput::Timeout | FormInput::NodeTimeout(_) => timeout_field(self.base.algorithm().fields()),
             FormInput::Heartbeat => find(&HEARTBEAT_SETTINGS),

@@ -116,7 +116,7 @@ fn hyperlink_url(hyperlink: &Hyperlink) -> Option<String> {
 fn formula_target(formula: &str) -> Option<String> {
     let (_, arguments) = formula.split_once("HYPERLINK(")?;
     let parts: Vec<&str> = arguments.split('"').collect();
-    let literals = parts.chunks_exact(2).take_while(|pair| matches!(pair[0].trim(), "" | "&"));
+    let literals = parts.as_chunks::<2>().0.iter().take_while(|pair| matches!(pair[0].trim(), "" | "&"));
     Some(literals.map(|pair| pair[1]).collect::<String>()).filter(|url| !url.is_empty())
 }
 

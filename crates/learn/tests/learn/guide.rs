@@ -49,7 +49,12 @@ fn read_guide(language: &str) -> String {
 fn figures(language: &str) -> Vec<Figure> {
     let guide = read_guide(language);
     let parts: Vec<&str> = guide.split("```").collect();
-    parts.chunks_exact(2).map(|pair| Figure { prose: pair[0].to_owned(), block: pair[1].to_owned() }).collect()
+    parts
+        .as_chunks::<2>()
+        .0
+        .iter()
+        .map(|pair| Figure { prose: pair[0].to_owned(), block: pair[1].to_owned() })
+        .collect()
 }
 
 #[test]

@@ -25,7 +25,7 @@ impl<'a> TextFile<'a> {
 
     /// A file in memory that consists of `lines`, each with its number in the original file.
     pub fn from_lines(name: &str, lines: &[(u32, String)]) -> Result<TextFile<'a>, InputError> {
-        let bytes: Rc<[u8]> = lines.iter().flat_map(|(_, text)| text.bytes().chain([b'\n'])).collect();
+        let bytes: Rc<[u8]> = lines.iter().flat_map(|(_, text)| text.bytes().chain(*b"\n")).collect();
         let blob = Blob::new(bytes.len() as u64, move || Ok(Box::new(Cursor::new(Rc::clone(&bytes)))));
         Ok(TextFile { original_lines: lines.iter().map(|&(number, _)| number).collect(), ..TextFile::new(name, blob)? })
     }

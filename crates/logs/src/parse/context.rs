@@ -214,7 +214,7 @@ impl ParseContext<'_> {
     pub(crate) fn backdate_leadership(&mut self) -> Option<LogTime> {
         let follower_at =
             self.source.first_follower_at.take().filter(|at| (-SECOND / 100..=SECOND).contains(&(self.at - at)))?;
-        let age = Some(self.at - follower_at + 1).filter(|_| !self.is_writer_uncertain())?;
+        let age = (!self.is_writer_uncertain()).then_some(self.at - follower_at + 1)?;
         self.emit_earlier(age, LogEventKind::ActedAsLeader);
         Some(age)
     }

@@ -230,7 +230,7 @@ impl Reporter<'_> {
                 Some(Statement::new(text, finding.lines.iter().copied()))
             }
             // A diagnosis quotes such a line itself.
-            _ if let Some(change) = self.describe_unplaced_change() => Some(change).filter(|_| main.is_none()),
+            _ if let Some(change) = self.describe_unplaced_change() => main.is_none().then_some(change),
             _ if main.is_some() => None,
             // Several leaders imply a change, even if nothing shows when it happened.
             Some(tenure)

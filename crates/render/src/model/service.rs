@@ -53,7 +53,7 @@ pub fn service_model(sim: &dyn Simulation, processes: &[ProcessState<'_>]) -> Se
     let leader = servers.iter().find(is_leader).map(|(process, ..)| *process);
     let (record, on_record) = (service_record(inspection), recorded_leader(inspection));
     // A service that is down runs no timers and answers no requests.
-    let service_leader = if record.is_some() { Some(*server).filter(|_| *status == Status::Up) } else { leader };
+    let service_leader = if record.is_some() { (*status == Status::Up).then_some(*server) } else { leader };
     let first = znodes.first().map(|znode| (znode.owner, Some(znode.term), false));
     let timer = inspection.timer_progress.filter(|_| record.is_some()).map(|ring| (ring.set_at, ring.due_at));
     let countdown = on_record.or(first).filter(|_| service_leader.is_some()).and_then(|(leader, term, is_lease)| {

@@ -180,7 +180,7 @@ fn slow_tail(readings: Readings<'_>) -> Option<String> {
     let slow_runs = |(case, median): (usize, u64)| {
         let sorted = sorted_values(readings.results[case].values(readings.metric_index));
         let count = sorted.iter().filter(|&&time| time > median.saturating_add(median / 2)).count();
-        Some((count as u64 * ALL_RUNS / sorted.len() as u64, *sorted.last()?, case)).filter(|_| count > 0)
+        (count > 0).then_some((count as u64 * ALL_RUNS / sorted.len() as u64, *sorted.last()?, case))
     };
     let (share, slowest, case) = readings.values().filter_map(slow_runs).max()?;
     let case = &readings.experiment.cases[case];

@@ -32,7 +32,7 @@ impl OpenRun {
         }
         let numbers: Vec<u64> = text.split(' ').filter_map(|number| number.parse().ok()).collect();
         let Some((&now, actions)) = numbers.split_first() else { return };
-        let mut actions: Vec<UserAction> = actions.chunks_exact(4).filter_map(decode_action).collect();
+        let mut actions: Vec<UserAction> = actions.as_chunks::<4>().0.iter().filter_map(decode_action).collect();
         // Client data isn't saved, so regenerate it from the number of earlier writes.
         let mut writes = 0;
         for action in &mut actions {
@@ -52,8 +52,7 @@ impl OpenRun {
     }
 }
 
-fn decode_action(numbers: &[u64]) -> Option<UserAction> {
-    let &[at, after, number, target] = numbers else { return None };
+fn decode_action(&[at, after, number, target]: &[u64; 4]) -> Option<UserAction> {
     let action = find_template(|action| u64::from(action.number) == number)?;
     let target = u16::try_from(target).ok().and_then(ProcessId::from_code);
     let fault = target.map_or(action.clone(), |process| action.with_target(Target::Process(process)));

@@ -31,6 +31,8 @@ impl UndoGroups {
 
     pub fn parse(text: &str) -> UndoGroups {
         let numbers: Vec<u64> = text.split(' ').map_while(|number| number.parse().ok()).collect();
-        UndoGroups(numbers.chunks_exact(3).map(|group| (group[0], group[1] as usize..group[2] as usize)).collect())
+        UndoGroups(
+            numbers.as_chunks::<3>().0.iter().map(|group| (group[0], group[1] as usize..group[2] as usize)).collect(),
+        )
     }
 }

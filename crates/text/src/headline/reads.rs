@@ -28,7 +28,7 @@ pub(crate) fn has_checked_reads(sim: &dyn Simulation) -> bool {
 
 /// Describes the first stale read, or else the result of a recent read.
 pub(super) fn read_note(words: &Words, sim: &dyn Simulation) -> Option<String> {
-    let clients = Some(sim.clients()).filter(|_| has_checked_reads(sim))?;
+    let clients = has_checked_reads(sim).then_some(sim.clients())?;
     if let Some(stale) = check_linearizability(clients).stale_reads.first() {
         return Some(describe_stale_read(clients, stale));
     }

@@ -65,7 +65,7 @@ fn parse_worker_reply(goal: &str, reply: &str) -> Result<(Counterexample, Vec<Li
     let numbers: Vec<u64> = numbers.split(' ').filter_map(|number| number.parse().ok()).collect();
     let (end, likelihoods) = numbers.split_first().ok_or(ReplyError::Malformed)?;
     let likelihoods =
-        likelihoods.chunks_exact(2).map(|pair| Likelihood { at: pair[0], hits: pair[1] as u32 }).collect();
+        likelihoods.as_chunks::<2>().0.iter().map(|pair| Likelihood { at: pair[0], hits: pair[1] as u32 }).collect();
     let recording = parse_scenario(document).map_err(ReplyError::Document)?;
     Ok((Counterexample::found(recording.scenario, goal, *end), likelihoods))
 }

@@ -92,7 +92,7 @@ fn played_steps(session: Session) -> Option<(Recording, TimeSpan)> {
         let mut recording = player.recording().clone();
         recording.actions.truncate(player.played_actions());
         // A span can't be empty.
-        Some((recording, TimeSpan { from: first.at, to: player.now() + 1 })).filter(|_| has_steps(session))
+        has_steps(session).then_some((recording, TimeSpan { from: first.at, to: player.now() + 1 }))
     })
 }
 

@@ -99,7 +99,7 @@ impl Recovery {
                 Note::TransactionsTruncated { count, .. } | Note::RecordsTruncated { count } => count,
                 _ => continue,
             };
-            self.truncation = self.truncation.or(Some((now, node, count)).filter(|_| count > 0));
+            self.truncation = self.truncation.or((count > 0).then_some((now, node, count)));
         }
     }
 

@@ -113,7 +113,7 @@ impl Service {
         let is_blocked = failover.current_stall().is_some();
         let is_own = failover.previous == Some(detection.process);
         if is_step_down(detection) {
-            self.step_down = Some(detection).filter(|_| is_own).or(self.step_down);
+            self.step_down = is_own.then_some(detection).or(self.step_down);
             failover.notice_first(now.sim, self.step_down.filter(|_| is_blocked), None);
         } else if is_own && detection.means == Means::OwnLease && self.step_down.is_some() {
             failover.detection = self.step_down;

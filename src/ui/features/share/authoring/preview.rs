@@ -106,7 +106,7 @@ impl Preview {
             _ if has_steps || untrack(|| self.draft.until()).is_some_and(|until| moment >= until) => None,
             true if state.span.contains(&moment) && !state.should_play => state.run.1,
             // The author may look at a moment that the story leaves out.
-            _ => Some(moment).filter(|_| !state.should_play && !self.span(None).contains(&moment)),
+            _ => (!state.should_play && !self.span(None).contains(&moment)).then_some(moment),
         };
         let seek = |at: Micros| self.call("seek", &(at as f64 / MILLISECOND as f64).into());
         if state.run != (text.clone(), start) {

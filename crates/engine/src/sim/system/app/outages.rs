@@ -107,7 +107,7 @@ impl Outages {
         if sim.leader() == Some(node) && reaches(sim.kernel(), node) {
             let restored = gap.restored_at(sim).unwrap_or(0);
             let found = gap.tried_at(sim).unwrap_or(router.target_since(node).max(restored)).min(sent_at);
-            gap.leader_tried = Some((node, found)).filter(|_| found >= restored).or(gap.leader_tried);
+            gap.leader_tried = (found >= restored).then_some((node, found)).or(gap.leader_tried);
         }
     }
 

@@ -68,7 +68,7 @@ fn FailureRow(
     let toggle = move |_| {
         let is_open = opened.get().is_some_and(|selection| selection.failure == failure);
         opens_by_itself.set(false);
-        bench.selection.set(Some(Selection { failure, target: None }).filter(|_| !is_open));
+        bench.selection.set((!is_open).then_some(Selection { failure, target: None }));
         if !is_open && has_phone_layout() {
             on_next_frame(focus_open_row);
         }

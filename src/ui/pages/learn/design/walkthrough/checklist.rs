@@ -30,7 +30,7 @@ fn Point(open: OpenDesign, point: DesignPoint, text: String) -> impl IntoView {
     let button = move |mark, label: &'static str| {
         let is_set = move || current.get() == Some(mark);
         let toggle = move |_| {
-            let next = Some(mark).filter(|_| !is_set());
+            let next = (!is_set()).then_some(mark);
             open.save(&|attempt, _, progress, now| attempt.set_mark(&point.read_value(), next, progress, now));
         };
         view! { <button aria-pressed=move || is_set().to_string() on:click=toggle>{label}</button> }
