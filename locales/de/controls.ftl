@@ -156,6 +156,7 @@ files-more-errors =
         [one] Es gibt { $count } weiteres Problem.
        *[other] Es gibt { $count } weitere Probleme.
     }
+notice-actions-left = Dieser neue Lauf beginnt ohne deine Aktionen. Mit Zurück im Browser kommst du wieder zu ihnen.
 files-source-left = Diese Einstellung startet einen neuen Lauf ohne deine Szenariodatei. Mit Zurück im Browser kommst du wieder zur Datei.
 files-dismiss = Schließen
 

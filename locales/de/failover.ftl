@@ -439,6 +439,7 @@ failover-won-term =
        *[none] { $node } gewann { $term }
     }
 failover-kept = { $node } behielt die Führung
+failover-resumed-leading = { $node } führte wieder
 failover-chosen = { $node } wurde bestimmt
 failover-undecided = Noch kein Gewinner
 failover-choice-repaired = { $faults }, bevor ein anderer Knoten übernahm.

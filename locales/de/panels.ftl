@@ -617,7 +617,7 @@ files-imported-with-warnings =
        *[other] { $count } Warnungen
     } importiert.
 files-fixed-seed = Nach deinen Änderungen ergibt "first_leader" nicht mehr diesen Lauf. Die Datei hat jetzt einen "seed" und behält das alte Feld als "x-first_leader".
-files-fixed-waits = Nach deinen Änderungen ergibt ein "wait" nicht mehr diesen Lauf. Das Skript hat jetzt feste Zeiten und behält die alten Felder als "x-wait".
+files-fixed-waits = Nach deinen Änderungen ergibt ein "wait" nicht mehr diesen Lauf. Sein Eintrag hat jetzt eine feste Zeit und behält das alte Feld als "x-wait".
 files-regenerated = Deine Änderungen passten nicht in deine Datei, deshalb wurde sie neu erzeugt. Kommentare und Felder wie "wait" können fehlen. Mach die Änderungen rückgängig, um das Original zurückzubekommen.
 files-draft-left-out = Dieser Export enthält deinen Entwurf aus dem Texteditor nicht. Übernimm oder exportiere den Entwurf dort.
 files-link-length = Auch die URL dieser Seite enthält den Lauf. Sie ist { $length } Zeichen lang.

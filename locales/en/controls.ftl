@@ -166,6 +166,7 @@ files-more-errors =
         [one] There is { $count } more problem.
        *[other] There are { $count } more problems.
     }
+notice-actions-left = This new run starts without your actions. The browser's Back button returns to them.
 files-source-left = This setup starts a new run without your scenario file. The browser's Back button returns to the file.
 files-dismiss = Dismiss
 

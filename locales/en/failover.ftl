@@ -439,6 +439,7 @@ failover-won-term =
        *[none] { $node } won { $term }
     }
 failover-kept = { $node } kept the leadership
+failover-resumed-leading = { $node } resumed leading
 failover-chosen = { $node } was chosen
 failover-undecided = No winner yet
 failover-choice-repaired = { $faults } before another node took over.

@@ -630,7 +630,7 @@ files-imported-with-warnings =
        *[other] { $count } warnings
     }.
 files-fixed-seed = After your changes, "first_leader" no longer gives this run. The file now has a "seed", and keeps the old field as "x-first_leader".
-files-fixed-waits = After your changes, a "wait" no longer gives this run. The script now has fixed times, and keeps the old fields as "x-wait".
+files-fixed-waits = After your changes, a "wait" no longer gives this run. Its entry now has a fixed time, and keeps the old field as "x-wait".
 files-regenerated = Your changes didn't fit into the file as you wrote it, so it was regenerated. Comments and fields such as "wait" may be missing. Undo your changes to get the original back.
 files-draft-left-out = This export leaves out your draft in Edit as text. Apply or export the draft there.
 files-link-length = This page's URL also encodes the run. The URL is { $length } characters long.

@@ -75,7 +75,9 @@ function offerSearch(field) {
     const isShortcut = event.key === "/" && !event.ctrlKey && !event.metaKey && stored("conclave.letters") !== "off";
     if (!isShortcut || event.target === field) return;
     event.preventDefault();
-    field.focus();
+    // A narrow header has no search field.
+    if (field.checkVisibility()) field.focus();
+    else location.assign(String(field.form?.action));
   });
 }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { writeStaticPages } from "../../scripts/pages/index.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { appStarted, openApp } from "./support/app.mjs";
-import { checkScreens } from "./support/screens.mjs";
+import { checkScreens, showOn } from "./support/screens.mjs";
 import { BUILD, ROOT, expect, test } from "./support/test.mjs";
 
 const EDITIONS = { en: "", de: "de/" };
@@ -58,6 +58,7 @@ test("the app leads to the guide, which has the same header, theme and search", 
   await page.reload();
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
 
+  await showOn(page, "desktop");
   await page.keyboard.press("/");
   await page.keyboard.type("a/b & c");
   await page.keyboard.press("Enter");

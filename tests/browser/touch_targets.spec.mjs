@@ -47,6 +47,46 @@ test.describe("on a phone", () => {
     await play.expectPlaying();
   });
 
+  test("the header stays in reach while a sheet is open, and Android's Back closes the sheet", async ({ page }) => {
+    // The gesture asks the latest watcher to close.
+    await page.addInitScript(() => {
+      window.CloseWatcher = class extends window.CloseWatcher {
+        constructor() {
+          super();
+          window.latestWatcher = this;
+        }
+      };
+    });
+    const play = new PlayPage(page);
+    await play.open(undefined, { firstVisit: true });
+    await play.algorithmPicker.tap();
+    await play.menuButton.tap();
+    await expect(play.menu).toHaveAccessibleName("Menu");
+    await play.menuButton.tap();
+    await expect(play.menu).toBeHidden();
+
+    await play.moreButton.tap();
+    await expect(play.menu).toBeVisible();
+    await page.evaluate(() => window.latestWatcher.requestClose());
+    await expect(play.menu).toBeHidden();
+
+    await play.chooseFromMore("Timeout");
+    await play.shareButton.tap();
+    await expect(play.openDialog).toBeVisible();
+    await expect(play.menu).toHaveCount(0);
+  });
+
+  test("a tap on a lesson's arrow reveals the last option", async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await new PlayPage(page).open("#/learn/what-a-leader-is-for/4", { firstVisit: true });
+    const lastOption = page.locator(".quiz-choice").last();
+    await expect(lastOption).toBeVisible();
+    await expect(lastOption).not.toBeInViewport({ ratio: 1 });
+    const card = await page.locator(".learn-text").boundingBox();
+    await page.touchscreen.tap(card.x + card.width - 14, card.y + card.height - 16);
+    await expect(lastOption).toBeInViewport({ ratio: 1 });
+  });
+
   test("every menu and panel opens within two taps, and has touch-friendly controls", async ({ page }) => {
     const play = new PlayPage(page);
     await play.open(undefined, { firstVisit: true });

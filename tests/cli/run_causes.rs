@@ -80,7 +80,7 @@ fn a_leader_that_reconnects_is_not_elected_again() {
     assert_in_order(
         &text,
         &[
-            "N2 kept the leadership. It reconnected before its session expired.",
+            "N2 resumed leading. It reconnected before its session expired.",
             "6,436 ms  N2 becomes the leader with token 2. It has kept its session.",
             "6,436 ms, N2 kept its session and leads again with token 2",
         ],

@@ -1,5 +1,6 @@
 //! Browser APIs: storage, history, downloads, chunk loading, workers, and tasks and listeners that end with their owner.
 
+pub mod back_gesture;
 pub mod clipboard;
 pub mod decoding;
 pub mod dom;

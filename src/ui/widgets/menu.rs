@@ -4,6 +4,7 @@ use super::icon::{Glyph, Icon};
 use super::key_cap::KeyCap;
 use super::menu_button::{Menu, open_menu};
 use super::roving_focus::move_roving_focus;
+use crate::ui::browser::back_gesture::on_back_gesture;
 use crate::ui::browser::dom::{self, focus};
 use crate::ui::browser::listeners::add_window_listener;
 use crate::ui::browser::media::watch_phone_layout;
@@ -57,6 +58,10 @@ pub fn Popup(
         on_close.run(());
     };
     add_window_listener("hashchange", move || on_close.run(()));
+    let is_sheet = matches!(anchor, Anchor::Sheet);
+    if is_sheet {
+        on_back_gesture(close);
+    }
     let menu = NodeRef::<html::Div>::new();
     menu.on_load(move |menu| {
         place(&menu, anchor);
@@ -99,11 +104,12 @@ pub fn Popup(
     };
     let on_focus_out = move |event: FocusEvent| {
         let next = event.related_target().and_then(|next| next.dyn_into::<Element>().ok());
-        if next.is_some_and(|next| matches!(next.closest(".menu"), Ok(None))) {
+        // A sheet's button in the header stays in reach, and closes the sheet by itself.
+        let is_toggle = |next: &Element| is_sheet && next.matches(".site-header [aria-expanded=true]").unwrap_or(false);
+        if next.is_some_and(|next| matches!(next.closest(".menu"), Ok(None)) && !is_toggle(&next)) {
             on_close.run(());
         }
     };
-    let is_sheet = matches!(anchor, Anchor::Sheet);
     let content = if is_sheet {
         let sheet = view! {
             <p class="sheet-title" aria-hidden="true">{label.clone()}</p>

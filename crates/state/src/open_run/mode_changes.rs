@@ -3,6 +3,7 @@
 use super::OpenRun;
 use conclave_engine::sim::{MILLISECOND, Micros, SECOND, Simulation};
 use conclave_formats::Setup;
+use conclave_text::t;
 
 /// A run that hasn't settled by this time, or within this many simulation steps, starts at its beginning.
 const MAX_SETTLING_TIME: Micros = 60 * SECOND;
@@ -52,6 +53,10 @@ impl OpenRun {
         // The user didn't pause the run, so the next one plays.
         if self.hold.is_some() {
             self.set_playing(true);
+        }
+        // Another algorithm is plainly another run, but a change of the cluster may look like an edit of this one.
+        if self.action_count() > 0 && self.setup.algorithm() == setup.algorithm() {
+            self.show_notice(t!("notice-actions-left").into());
         }
         self.start_own_run(setup);
         if was_stepping {

@@ -11,7 +11,8 @@ impl Teller<'_> {
         let win = self.failover.win.as_ref()?;
         let node = win.node;
         let title = match (&win.choice, win.term) {
-            (Choice::Recovered(_) | Choice::KeptSession, _) => t!("failover-kept", node),
+            (Choice::Recovered(_), _) => t!("failover-kept", node),
+            (Choice::KeptSession, _) => t!("failover-resumed-leading", node),
             _ if !self.failover.other_winners.is_empty() => t!("failover-won-first", node),
             (_, Some(term)) => t!("failover-won-term", node, term = self.words.term(term), service = self.service),
             (_, None) => t!("failover-won", node),

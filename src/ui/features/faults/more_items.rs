@@ -29,7 +29,16 @@ pub fn more_sections(session: Session) -> impl IntoView {
         Some(process) => section(session.with_names(process.to_string()), grouped_node_items(session, process)),
         None => view! { <p class="menu-note">{t!("faults-select-node-first")}</p> }.into_any(),
     };
-    (node, section(t!("settings-cluster"), cluster_items(session, target)), section(t!("menu-run"), run_items(session)))
+    let mut sections = [
+        node,
+        section(t!("settings-cluster"), cluster_items(session, target)),
+        section(t!("menu-run"), run_items(session)),
+    ];
+    // On a phone, only Play's bar has Undo, and the node's actions would push it out of view.
+    if has_phone_layout() && !is_play_on_phone() {
+        sections.rotate_right(1);
+    }
+    Vec::from(sections)
 }
 
 /// The two most common actions on `process` that the action bar lacks, and a submenu with the others.

@@ -39,9 +39,7 @@ impl Source {
     /// The file in a text that was imported or applied, and parsed to `original`.
     pub fn new(text: &str, original: Recording) -> Source {
         let text = document_in(text);
-        let mut written = parser::parse(&text).unwrap_or_default();
-        remove_extension_fields(&mut written);
-        let waits = find_waits(&Located::root(&written), &original).into_iter().map(|(wait, _)| wait).collect();
+        let waits = waits_in(&parser::parse(&text).unwrap_or_default(), &original);
         Source { original: original.into(), ..Source::restore(text, waits) }
     }
 
@@ -71,6 +69,36 @@ impl Source {
     }
 }
 
+/// The waits of `document`, which has the script of `run`.
+fn waits_in(document: &Json, run: &Recording) -> Vec<Wait> {
+    let mut document = document.clone();
+    remove_extension_fields(&mut document);
+    find_waits(&Located::root(&document), run).into_iter().map(|(wait, _)| wait).collect()
+}
+
+/// The positions of the actions whose `wait` in `document` would give another time than they have in `run`.
+fn moved_waits(document: &Json, run: &Recording) -> Vec<usize> {
+    let has_moved = |&wait: &Wait| {
+        let mut retimed = run.clone();
+        retime_waits(&[wait], &mut retimed);
+        retimed != *run
+    };
+    waits_in(document, run).into_iter().filter(has_moved).map(|wait| wait.action).collect()
+}
+
+/// Clears the line numbers of a generated document, so that its parts aren't taken for the author's.
+fn clear_lines(json: &mut Json) {
+    json.line = 0;
+    match &mut json.value {
+        Value::List(items) => items.iter_mut().for_each(clear_lines),
+        Value::Map(fields) => fields.iter_mut().for_each(|field| {
+            field.line = 0;
+            clear_lines(&mut field.json);
+        }),
+        _ => {}
+    }
+}
+
 /// Removes a Markdown fence or an email's quoting, and nothing else.
 fn document_in(text: &str) -> String {
     let unwrapped = unwrap_pasted_text(text);
@@ -95,18 +123,19 @@ pub fn scenario_text(run: &Recording, source: &Source) -> ScenarioText {
     let (Some(original), Ok(written)) = (original, parser::parse(source)) else {
         return regenerated(&file_to_json(run));
     };
-    let (before, after) = (file_to_json(original), file_to_json(run));
+    let (before, mut after) = (file_to_json(original), file_to_json(run));
     if before == after {
         return source.to_owned().into();
     }
+    clear_lines(&mut after);
     // The parser puts settings in an order of its own.
     let run = &scenario_from_json(&after).unwrap_or_else(|_| run.clone());
     let mut changed = written.clone();
     apply_changes(&mut changed, &before, &after);
     rename_first_leader(&mut changed, &original.scenario, &run.scenario);
-    let with_script = |pins_waits| {
+    let with_script = |pinned: &[usize]| {
         let mut document = changed.clone();
-        let rewrite = script::update(&mut document, &written, original, [&before, &after], pins_waits);
+        let rewrite = script::update(&mut document, &written, original, [&before, &after], pinned);
         (document, rewrite)
     };
     let text_of = |document: &Json| {
@@ -115,8 +144,13 @@ pub fn scenario_text(run: &Recording, source: &Source) -> ScenarioText {
         texts.find(|text| parse_scenario(text).is_ok_and(|parsed| is_same_run(parsed, run)))
     };
     // The user's actions can make another node win the first election, or move the moment that a `wait` counts from.
-    let generated = (with_other_fields(after.clone(), &written), Some(Rewrite::Regenerated));
-    for (document, rewrite) in [with_script(false), with_script(true), generated] {
+    let attempts: [&dyn Fn() -> (Json, Option<Rewrite>); 4] = [
+        &|| with_script(&[]),
+        &|| with_script(&moved_waits(&with_script(&[]).0, run)),
+        &|| with_script(&Vec::from_iter(0..run.scenario.script.len())),
+        &|| (with_other_fields(after.clone(), &written), Some(Rewrite::Regenerated)),
+    ];
+    for (document, rewrite) in attempts.iter().map(|attempt| attempt()) {
         let mut rewrites = Vec::from_iter(rewrite);
         if let Some(text) = text_of(&document) {
             return ScenarioText { text, rewrites };

@@ -6,7 +6,7 @@ use conclave_text::t;
 pub enum Rewrite {
     /// `first_leader` became `x-first_leader`, and the file got a `seed`.
     FixedSeed,
-    /// Each action's `wait` became `x-wait`, and its entry got a time.
+    /// An action's `wait` became `x-wait`, and its entry got a time.
     FixedWaits,
     /// The script or the whole file was generated from the run.
     Regenerated,

@@ -5,7 +5,7 @@ use crate::document::Located;
 use crate::document::parse::remove_extension_fields;
 use crate::document::scenario::figure::{CAPTION_FIELD, WITH_ACTION};
 use crate::document::scenario::script::line_entries;
-use crate::document::scenario::triggers::{TRIGGERS, WAIT_FIELD};
+use crate::document::scenario::triggers::{KIND_FIELD, NODE_FIELD, TRIGGERS, WAIT_FIELD};
 use crate::syntax::parser::{Json, Member, Value};
 use crate::syntax::to_json_line;
 use conclave_engine::playback::Recording;
@@ -22,13 +22,14 @@ struct WrittenEntry<'a> {
 }
 
 /// Sets the script of `document`. `written` is the author's file, which gave the run `original`. `before` and `after`
-/// are the generated files of that run and of the changed one. With `pins_waits`, each `wait` gets a fixed time.
+/// are the generated files of that run and of the changed one. The `wait` of each action in `pinned`, by its position in
+/// the script, gets a fixed time.
 pub fn update(
     document: &mut Json,
     written: &Json,
     original: &Recording,
     [before, after]: [&Json; 2],
-    pins_waits: bool,
+    pinned: &[usize],
 ) -> Option<Rewrite> {
     let Value::Map(fields) = &mut document.value else { return None };
     let script = fields.iter_mut().find(|field| field.name == SCRIPT_FIELD)?;
@@ -40,19 +41,18 @@ pub fn update(
     let mut old = old.as_slice();
     let mut new = entries(after);
     let mut updated = Vec::new();
-    while let Some(first) = new.first() {
-        let Some(index) = find_entry(old, new) else {
-            updated.push(Json::from(first.value.clone()));
-            new = &new[1..];
-            continue;
-        };
-        let (taken, rest) = new.split_at(old[index].generated.len());
-        updated.push(old[index].updated(taken, pins_waits));
-        old = &old[index + 1..];
+    let mut action = 0;
+    while !new.is_empty() {
+        let found = find_entry(old, new);
+        let (taken, rest) = new.split_at(found.map_or(1, |index| old[index].generated.len()));
+        updated
+            .push(found.map_or_else(|| taken[0].clone(), |index| old[index].updated(taken, pinned.contains(&action))));
+        action += taken.iter().filter(|entry| has_action(entry)).count();
+        old = &old[found.map_or(0, |index| index + 1)..];
         new = rest;
     }
     script.json.value = Value::List(updated);
-    pins_waits.then_some(Rewrite::FixedWaits)
+    (!pinned.is_empty()).then_some(Rewrite::FixedWaits)
 }
 
 fn entries(document: &Json) -> &[Json] {
@@ -131,13 +131,17 @@ impl WrittenEntry<'_> {
             apply_changes(&mut changed, &self.without_wait(old), &self.without_wait(new));
         }
         let mut updated = fields(&changed).to_vec();
-        let has_action = fields(&new[0]).iter().any(|field| field.name != CAPTION_FIELD && !is_time(field));
-        if pins_wait && has_action && self.written.member(WAIT_FIELD).is_some() {
+        if pins_wait && has_action(&new[0]) && self.written.member(WAIT_FIELD).is_some() {
             disable_field(&mut updated, WAIT_FIELD);
             updated.splice(..0, fields(&new[0]).iter().filter(|field| is_time(field)).cloned());
         }
         Json { line: self.written.line, value: Value::Map(updated) }
     }
+}
+
+fn has_action(entry: &Json) -> bool {
+    let is_trigger = |name| TRIGGERS.contains(&name) || [NODE_FIELD, KIND_FIELD].contains(&name);
+    fields(entry).iter().any(|field| field.name != CAPTION_FIELD && !is_trigger(field.name.as_str()))
 }
 
 fn is_time(field: &Member) -> bool {

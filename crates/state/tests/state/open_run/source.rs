@@ -343,3 +343,36 @@ fn a_renamed_node_changes_only_its_name_in_the_file() {
         assert!(lines.concat().contains(subject), "{text}");
     }
 }
+
+#[test]
+fn a_new_caption_fixes_only_the_wait_below_it_and_comments_stay_with_their_entries() {
+    let text = r#"# Drill
+algorithm: raft
+nodes: 5
+script:
+  - { when: elected, caption: "{leader} leads" } # opener
+  - { wait: 1s, isolate: leader } # switch dies
+  - { when: elected, caption: "new one" }
+  - { wait: 500ms, heal: true } # fixed
+"#;
+    let mut run = opened(text);
+    let mut scenario = run.recording().scenario.clone();
+    scenario.add_caption_at(800_000, "All calm");
+    run.set_figure(scenario.captions, None);
+    let text = checked_text(&run);
+    assert!(lines_below(&text, &["# switch dies"])[0].ends_with("isolate: leader, x-wait: 1s }"), "{text}");
+    assert!(text.ends_with("  - { wait: 500ms, heal: true } # fixed\n"), "{text}");
+
+    run.apply_action(crash(1));
+    let text = checked_text(&run);
+    let below = lines_below(&text, &["# switch dies", "# fixed"]);
+    assert!(below[0].contains("isolate: leader") && below[1].contains("heal: true"), "{text}");
+}
+
+#[test]
+fn a_setup_change_says_that_it_leaves_the_users_actions() {
+    let mut run = raft();
+    run.apply_action(crash(1));
+    run.change_setup(run.setup().clone().with_nodes(7));
+    assert_told(&mut run, "without your actions");
+}
