@@ -2,7 +2,7 @@
 
 use super::*;
 use conclave_engine::playback::{Recording, SeekTarget};
-use conclave_engine::scenarios::Figure;
+use conclave_engine::scenarios::{Figure, Trigger};
 use conclave_engine::sim::{Pcg, ShortText};
 use conclave_formats::document::{Rewrite, format_scenario_json, parse_scenario, scenario_schema};
 use conclave_formats::figure_draft::{actions_as_script, as_figure, code_block, figure_text};
@@ -363,7 +363,10 @@ script:
     assert!(lines_below(&text, &["# switch dies"])[0].ends_with("isolate: leader, x-wait: 1s }"), "{text}");
     assert!(text.ends_with("  - { wait: 500ms, heal: true } # fixed\n"), "{text}");
 
-    run.apply_action(crash(1));
+    let mut scenario = run.recording().scenario.clone();
+    let Trigger::At(healed, _) = scenario.script[1].trigger else { panic!("a fixed time") };
+    scenario.add_caption_at(healed - 1000, "Almost");
+    run.set_figure(scenario.captions, None);
     let text = checked_text(&run);
     let below = lines_below(&text, &["# switch dies", "# fixed"]);
     assert!(below[0].contains("isolate: leader") && below[1].contains("heal: true"), "{text}");
