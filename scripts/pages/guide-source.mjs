@@ -38,7 +38,7 @@ export function readGuide(language) {
  */
 export function parseGuide(source, name) {
   const [head = "", fields = ""] = FRONT_MATTER.exec(source) ?? [];
-  const { title, description } = Object(yaml.load(fields, { filename: name }));
+  const { title, description } = Object(yaml.loadAll(fields, { filename: name })[0]);
   if (typeof title !== "string" || typeof description !== "string") {
     throw new Error(`${name}:1: the front matter needs a title and a description`);
   }

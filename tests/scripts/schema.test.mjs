@@ -9,7 +9,7 @@ const read = (path) => readFileSync(path, "utf8");
 const filesIn = (directory) => readdirSync(directory, { recursive: true }).map((name) => `${directory}/${name}`);
 // Resolving through the package's own name also tests its `exports` entry.
 const schema = JSON.parse(read(new URL(import.meta.resolve("conclave/scenario.schema.json"))));
-const ajv = new Ajv({ strictKeywords: true });
+const ajv = new Ajv({ strictTypes: false });
 const validate = ajv.compile(schema);
 const assertValid = (scenario, source) => assert.ok(validate(scenario), `${source}: ${ajv.errorsText(validate.errors)}`);
 
@@ -45,7 +45,7 @@ test("the schema accepts the built-in counterexamples", () => {
 test("the schema accepts every spelling that is tested with the parser, and rejects typos", () => {
   const lines = read("tests/scripts/schema_cases.txt").split("\n").filter((line) => line && !line.startsWith("#"));
   for (const line of lines) {
-    const scenario = yaml.load(line.slice(line.indexOf(" ")));
+    const scenario = yaml.load(line.slice(line.indexOf(" ")), { schema: yaml.CORE_SCHEMA.withTags(yaml.mergeTag) });
     if (line.startsWith("valid")) assertValid(scenario, line);
     else assert.equal(validate(scenario), false, line);
   }
