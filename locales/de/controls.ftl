@@ -200,6 +200,7 @@ timeline-marker-pauses = { $node } pausiert
 timeline-marker-rejects = { $node } lehnt ab
 timeline-marker-committed = Commit { $number }
 timeline-marker-write-rejected = Abgelehnt
+timeline-marker-outcome-unknown = Ausgang unbekannt
 timeline-marker-corruption = Datenschaden
 timeline-marker-write-lost = Datenverlust
 timeline-marker-violation = Verletzung

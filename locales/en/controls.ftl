@@ -211,6 +211,7 @@ timeline-marker-pauses = { $node } pauses
 timeline-marker-rejects = { $node } rejects
 timeline-marker-committed = Committed { $number }
 timeline-marker-write-rejected = Write rejected
+timeline-marker-outcome-unknown = Outcome unknown
 timeline-marker-corruption = Corruption
 timeline-marker-write-lost = Write lost
 timeline-marker-violation = Violation

@@ -111,8 +111,8 @@ function findInPage(within) {
       const stack = document.elementsFromPoint(...point);
       const cover = stack[0];
       if (!stack.includes(control) || control.contains(cover) || control.closest("label")?.contains(cover)) continue;
-      // The scroller itself is on top where its arrow is.
-      if (cover === scroller || selfAndAncestors(cover).some(isSticky)) continue;
+      // A card itself is on top where its scroll arrow is.
+      if (containersOf(control).includes(cover) || selfAndAncestors(cover).some(isSticky)) continue;
       return report(control, `is covered by ${nameOf(cover)}`);
     }
   }

@@ -38,7 +38,9 @@ impl MilestoneFilter {
             MilestoneKind::Election => self == MilestoneFilter::Election,
             MilestoneKind::Leader | MilestoneKind::SteppedDown => self == MilestoneFilter::LeaderChange,
             MilestoneKind::Action(_) | MilestoneKind::Pause => self == MilestoneFilter::Fault,
-            MilestoneKind::Rejection | MilestoneKind::VoteDenied => self == MilestoneFilter::Rejection,
+            MilestoneKind::Rejection | MilestoneKind::UnknownOutcome | MilestoneKind::VoteDenied => {
+                self == MilestoneFilter::Rejection
+            }
             MilestoneKind::Commit(_) | MilestoneKind::Decision => self == MilestoneFilter::Commit,
             MilestoneKind::Corruption | MilestoneKind::WriteLost => self == MilestoneFilter::Corruption,
             MilestoneKind::Violation(_) => self == MilestoneFilter::Violation,

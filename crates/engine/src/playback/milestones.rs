@@ -25,6 +25,8 @@ pub enum MilestoneKind {
     Pause,
     /// A client request or a leader's write to the store was rejected.
     Rejection,
+    /// A client was told that the outcome of its request is unknown.
+    UnknownOutcome,
     /// The store accepted a stale write, or one that overwrote another leader's work.
     Corruption,
     /// An acknowledged write was lost.
@@ -174,10 +176,12 @@ fn major_kind(event: &Event, simulation: &dyn Simulation) -> Option<MilestoneKin
         },
         EventKind::Action { index } => Some(MilestoneKind::Action(index)),
         EventKind::Paused { random: true } => Some(MilestoneKind::Pause),
-        EventKind::ClientResponse { response: Response::Rejected(reason) | Response::Unknown(reason), .. }
-            if !ELECTION_ONLY_REASONS.contains(&reason) && !simulation.facts().is_app_traffic(event) =>
-        {
-            Some(MilestoneKind::Rejection)
+        EventKind::ClientResponse {
+            response: response @ (Response::Rejected(reason) | Response::Unknown(reason)),
+            ..
+        } if !ELECTION_ONLY_REASONS.contains(&reason) && !simulation.facts().is_app_traffic(event) => {
+            let is_unknown = matches!(response, Response::Unknown(_));
+            Some(if is_unknown { MilestoneKind::UnknownOutcome } else { MilestoneKind::Rejection })
         }
         EventKind::WriteLost { id, .. } => simulation.facts().reaches_client(id).then_some(MilestoneKind::WriteLost),
         EventKind::Delivered { message } if is_store_rejection(message.kind) => Some(MilestoneKind::Rejection),

@@ -83,6 +83,19 @@ fn suspended_invariant_creates_no_violation_milestone() {
     assert!(!player.milestones().iter().any(|milestone| matches!(milestone.kind, MilestoneKind::Violation(_))));
 }
 
+#[test]
+fn a_write_with_an_unknown_outcome_is_not_marked_as_rejected() {
+    let mut player = play_to(&Recording::new(Scenario::new(Algorithm::first())), 2 * SECOND);
+    let leader = Target::Process(player.sim().leader().expect("a leader"));
+    player.apply_action(Fault::Partition(vec![Vec::new(), vec![leader]]));
+    player.apply_action(Fault::Write(ShortText::new("x").expect("short text"), leader));
+    player.advance(2 * SECOND);
+    player.apply_action(Fault::Heal);
+    player.advance(SECOND);
+    let count = |kind| player.milestones().iter().filter(|milestone| milestone.kind == kind).count();
+    assert_eq!([MilestoneKind::UnknownOutcome, MilestoneKind::Rejection].map(count), [1, 0]);
+}
+
 /// Bully, the ZooKeeper recipe and the lease replicate no data, so they are expected to reject writes.
 #[test]
 fn election_only_protocols_create_no_milestone_for_rejected_writes() {

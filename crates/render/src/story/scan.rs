@@ -155,7 +155,10 @@ fn classify(milestone: &Milestone, sim: &dyn Simulation) -> KeyEventKind {
 /// stale leader or the elections of a node that can't reach a quorum.
 fn tends_to_repeat(milestone: &Milestone, sim: &dyn Simulation) -> bool {
     match milestone.kind {
-        MilestoneKind::Rejection | MilestoneKind::Corruption | MilestoneKind::WriteLost => true,
+        MilestoneKind::Rejection
+        | MilestoneKind::UnknownOutcome
+        | MilestoneKind::Corruption
+        | MilestoneKind::WriteLost => true,
         MilestoneKind::Election => {
             sim.requires_majority() && reachable_voters(sim, milestone.process) < sim.members().quorum()
         }

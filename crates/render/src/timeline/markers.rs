@@ -43,7 +43,7 @@ fn severity(kind: MilestoneKind) -> u8 {
         MilestoneKind::Violation(_) => 5,
         MilestoneKind::Corruption | MilestoneKind::WriteLost => 4,
         MilestoneKind::Action(_) | MilestoneKind::Decision => 3,
-        MilestoneKind::Rejection => 2,
+        MilestoneKind::Rejection | MilestoneKind::UnknownOutcome => 2,
         _ => 1,
     }
 }
@@ -63,7 +63,9 @@ fn has_marker(scene: &TimelineScene<'_>, milestone: &Milestone) -> bool {
         }
         // The slim timeline shows little besides the leaders' bars.
         MilestoneKind::Leader => !scene.layout.slim,
-        MilestoneKind::Pause | MilestoneKind::Rejection | MilestoneKind::Decision => true,
+        MilestoneKind::Pause | MilestoneKind::Rejection | MilestoneKind::UnknownOutcome | MilestoneKind::Decision => {
+            true
+        }
         kind => is_alarm(kind),
     }
 }
@@ -136,6 +138,7 @@ pub fn marker_label(scene: &TimelineScene<'_>, milestone: &Milestone) -> String 
         MilestoneKind::SteppedDown => t!("timeline-marker-steps-down", node = milestone.process),
         MilestoneKind::Pause => t!("timeline-marker-pauses", node = milestone.process),
         MilestoneKind::Rejection => t!("timeline-marker-write-rejected").into(),
+        MilestoneKind::UnknownOutcome => t!("timeline-marker-outcome-unknown").into(),
         MilestoneKind::Corruption => t!("timeline-marker-corruption").into(),
         MilestoneKind::WriteLost => t!("timeline-marker-write-lost").into(),
         MilestoneKind::Violation(_) => t!("timeline-marker-violation").into(),

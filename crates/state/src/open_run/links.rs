@@ -64,7 +64,7 @@ impl OpenRun {
             has_arrived = player.seek_bounded(stop);
         }
         self.set_playing(false);
-        self.close_file();
+        self.close_file_for(&setup.scenario);
         self.replace_run(player, setup);
         self.use_default_speed();
         self.treat_as_shared();

@@ -54,8 +54,7 @@ impl OpenRun {
         if self.hold.is_some() {
             self.set_playing(true);
         }
-        // Another algorithm is plainly another run, but a change of the cluster may look like an edit of this one.
-        if self.action_count() > 0 && self.setup.algorithm() == setup.algorithm() {
+        if self.action_count() > 0 {
             self.show_notice(t!("notice-actions-left").into());
         }
         self.start_own_run(setup);

@@ -17,9 +17,9 @@ impl OpenRun {
         Ok(has_arrived)
     }
 
-    /// Forgets the file, before a run that has nothing to do with it opens.
-    pub fn close_file(&mut self) {
-        self.source = None;
+    /// Forgets the file before a URL's run opens, unless that has the same scenario, as when only its time was edited.
+    pub fn close_file_for(&mut self, next: &Scenario) {
+        self.source.take_if(|_| self.setup.scenario != *next);
     }
 
     /// Drops the file, and says so, unless the next run's scenario is a variant of it.

@@ -10,7 +10,6 @@ use crate::ui::session::url_options::apply_route;
 use crate::ui::session::{Session, autosave};
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_formats::url::{Page, RunSpec};
-use conclave_state::open_run::OpenRun;
 use conclave_state::teaching_tool::TeachingTool;
 use leptos::prelude::*;
 
@@ -51,7 +50,7 @@ fn open_current_url(session: Session, alerts: Alerts, reopen: Callback<()>) {
     }
     history::claim_entry();
     if let RunSpec::New(setup) = run {
-        session.change(OpenRun::close_file);
+        session.change(|run| run.close_file_for(&setup.scenario));
         session.start_run(setup.clone());
     }
     alerts.page.set(apply_route(session, &route));

@@ -4,6 +4,7 @@ use super::action_parser::ActionContext;
 use super::targets::expect_process;
 use super::waits::find_waits;
 use crate::document::{ErrorList, Located};
+use crate::syntax::parser::Json;
 use conclave_engine::playback::headless::run;
 use conclave_engine::playback::{Recording, Scheduler, ScriptTrace, is_overloaded};
 use conclave_engine::scenarios::Scenario;
@@ -63,6 +64,12 @@ impl Run<'_> {
         *steps += sim.step_count() * step_cost;
         sim.facts().tenures().first().map(|tenure| tenure.process)
     }
+}
+
+/// The first leader of a run whose waits already have their times.
+pub fn first_leader_of(recording: &Recording) -> Option<ProcessId> {
+    let document = Json::default();
+    Run { document: Located::root(&document), recording: recording.clone(), label: None }.first_leader(&mut 0)
 }
 
 /// The name that a scenario file uses for a process.

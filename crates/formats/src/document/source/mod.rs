@@ -8,7 +8,7 @@ mod rewrite;
 mod script;
 
 use super::parse::remove_extension_fields;
-use super::scenario::first_leader::FIRST_LEADER_FIELD;
+use super::scenario::first_leader::{FIRST_LEADER_FIELD, first_leader_of};
 use super::scenario::targets::process_to_json;
 use super::scenario::waits::{Wait, find_waits, retime_waits};
 use super::scenario::writer::file_to_json;
@@ -144,6 +144,9 @@ pub fn scenario_text(run: &Recording, source: &Source) -> ScenarioText {
         texts.find(|text| parse_scenario(text).is_ok_and(|parsed| is_same_run(parsed, run)))
     };
     // The user's actions can make another node win the first election, or move the moment that a `wait` counts from.
+    // If another node wins now, the parser would try every seed in vain.
+    let keeps_winner =
+        written.member(FIRST_LEADER_FIELD).is_none() || first_leader_of(original) == first_leader_of(run);
     let attempts: [&dyn Fn() -> (Json, Option<Rewrite>); 4] = [
         &|| with_script(&[]),
         &|| with_script(&moved_waits(&with_script(&[]).0, run)),
@@ -152,7 +155,7 @@ pub fn scenario_text(run: &Recording, source: &Source) -> ScenarioText {
     ];
     for (document, rewrite) in attempts.iter().map(|attempt| attempt()) {
         let mut rewrites = Vec::from_iter(rewrite);
-        if let Some(text) = text_of(&document) {
+        if keeps_winner && let Some(text) = text_of(&document) {
             return ScenarioText { text, rewrites };
         }
         if let Some(text) = text_of(&with_fixed_seed(document, run)) {

@@ -19,6 +19,8 @@ const TIME_FIELDS: [&str; 2] = ["at", "after"];
 struct WrittenEntry<'a> {
     written: &'a Json,
     generated: &'a [Json],
+    /// The next written entry, if it is a caption at the same instant, which Conclave writes as part of this one.
+    caption: Option<&'a Json>,
 }
 
 /// Sets the script of `document`. `written` is the author's file, which gave the run `original`. `before` and `after`
@@ -47,6 +49,7 @@ pub fn update(
         let (taken, rest) = new.split_at(found.map_or(1, |index| old[index].generated.len()));
         updated
             .push(found.map_or_else(|| taken[0].clone(), |index| old[index].updated(taken, pinned.contains(&action))));
+        updated.extend(found.and_then(|index| old[index].unchanged_caption(taken)).cloned());
         action += taken.iter().filter(|entry| has_action(entry)).count();
         old = &old[found.map_or(0, |index| index + 1)..];
         new = rest;
@@ -72,17 +75,22 @@ fn written_entries<'a>(written: &'a Json, run: &Recording, generated: &'a [Json]
         (Some(ScriptLine::Action(_)), ScriptLine::Caption(caption)) => caption.trigger != WITH_ACTION,
         _ => true,
     };
-    let paths = (0..lines.len()).filter(is_entry).map(|index| Some(sources.get(index)?.path.as_str()));
-    let paths: Vec<&str> = paths.collect::<Option<_>>()?;
-    let groups: Vec<&[&str]> = paths.chunk_by(PartialEq::eq).collect();
-    if paths.len() != generated.len() || groups.len() != entries(written).len() {
+    let paths = (0..lines.len()).map(|index| Some((sources.get(index)?.path.as_str(), is_entry(&index))));
+    let paths: Vec<(&str, bool)> = paths.collect::<Option<_>>()?;
+    let counts: Vec<usize> =
+        paths.chunk_by(|a, b| a.0 == b.0).map(|group| group.iter().filter(|it| it.1).count()).collect();
+    if counts.iter().sum::<usize>() != generated.len() || counts.len() != entries(written).len() {
         return None;
     }
     let mut rest = generated;
-    let pair = |(group, written): (&[&str], &'a Json)| {
-        Some(WrittenEntry { written, generated: rest.split_off(..group.len())? })
-    };
-    groups.into_iter().zip(entries(written)).map(pair).collect()
+    let mut paired: Vec<WrittenEntry<'a>> = Vec::new();
+    for (count, written) in counts.into_iter().zip(entries(written)) {
+        match count {
+            0 => paired.last_mut()?.caption = Some(written),
+            _ => paired.push(WrittenEntry { written, generated: rest.split_off(..count)?, caption: None }),
+        }
+    }
+    Some(paired)
 }
 
 /// How much a generated entry may have changed since it was written.
@@ -124,6 +132,11 @@ impl WrittenEntry<'_> {
         new.len() >= self.generated.len() && self.generated.iter().zip(new).all(|(old, new)| key(old) == key(new))
     }
 
+    /// Its separate caption, unless that has another text in the generated entries `new`.
+    fn unchanged_caption(&self, new: &[Json]) -> Option<&Json> {
+        self.caption.filter(|_| caption_of(new) == caption_of(self.generated))
+    }
+
     /// The written entry with the changes in the generated entries `new`.
     fn updated(&self, new: &[Json], pins_wait: bool) -> Json {
         let mut changed = self.written.clone();
@@ -137,6 +150,10 @@ impl WrittenEntry<'_> {
         }
         Json { line: self.written.line, value: Value::Map(updated) }
     }
+}
+
+fn caption_of(entries: &[Json]) -> Option<&Value> {
+    Some(&entries.last()?.member(CAPTION_FIELD)?.json.value)
 }
 
 fn has_action(entry: &Json) -> bool {

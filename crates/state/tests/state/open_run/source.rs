@@ -379,3 +379,33 @@ fn a_setup_change_says_that_it_leaves_the_users_actions() {
     run.change_setup(run.setup().clone().with_nodes(7));
     assert_told(&mut run, "without your actions");
 }
+
+#[test]
+fn a_caption_at_the_same_instant_as_its_action_keeps_its_own_entry() {
+    let end = "  # C\n  - { wait: 0s, caption: Same time } # tail\n  - { wait: 1s, restart: leader } # D\n";
+    let mut run = opened(&format!(
+        "algorithm: raft\nscript:\n  - {{ at: 1s, crash: leader }}\n  - {{ wait: 1s, request: x=9 }}\n{end}"
+    ));
+    let mut scenario = run.recording().scenario.clone();
+    scenario.add_caption_at(1_500_000, "New");
+    run.set_figure(scenario.captions, None);
+    let text = checked_text(&run);
+    assert!(text.ends_with(end), "{text}");
+    assert_eq!(run.file().rewrites, [Rewrite::FixedWaits]);
+
+    let mut captions = run.recording().scenario.captions.clone();
+    captions[1].text = "Edited".into();
+    run.set_figure(captions, None);
+    let text = checked_text(&run);
+    assert!(text.contains("# C") && text.contains("# tail") && text.ends_with("restart: leader } # D\n"), "{text}");
+}
+
+#[test]
+fn a_link_to_another_moment_of_the_same_scenario_keeps_the_file() {
+    let mut run = opened(STORY);
+    let link = conclave_formats::link::ShareLink::parse(&run.link().encode()).unwrap();
+    run.open_link(&link, 0, Some(SeekTarget::At(3 * SECOND))).unwrap();
+    assert_eq!(run.file().text, STORY);
+    run.open_link(&raft().link(), 0, None).unwrap();
+    assert!(run.source().is_none());
+}
