@@ -113,7 +113,7 @@ impl ButtonAction {
         let leader = session.leader();
         let needs_recovery = leader.is_none() || untrack(|| next_suggestion(session)) == Suggestion::Restart;
         session.with_sim(|sim| {
-            // A second tap on the same button undoes the first.
+            // Without a leader, Restart and Resume prefer the node that led last.
             let lost_leader = sim.facts().tenures().last().map(|tenure| tenure.process).filter(|_| leader.is_none());
             let candidates = || lost_leader.into_iter().chain(sim.topology().all()).filter(|_| needs_recovery);
             let first = |status| candidates().find(|&node| status_of(sim, node) == Some(status));

@@ -144,7 +144,7 @@ pub fn scenario_text(run: &Recording, source: &Source) -> ScenarioText {
         texts.find(|text| parse_scenario(text).is_ok_and(|parsed| is_same_run(parsed, run)))
     };
     // The user's actions can make another node win the first election, or move the moment that a `wait` counts from.
-    // If another node wins now, the parser would try every seed in vain.
+    // If another node wins now, skip the slow search for a seed that satisfies `first_leader`.
     let keeps_winner =
         written.member(FIRST_LEADER_FIELD).is_none() || first_leader_of(original) == first_leader_of(run);
     let attempts: [&dyn Fn() -> (Json, Option<Rewrite>); 4] = [
