@@ -55,10 +55,10 @@ export async function assemble(read, fragment) {
   await put(/<script src="([^"]*rescue\.js)"><\/script>/g, async (name) => script(await text(name)));
 
   const start = `${FILES_FROM_HERE}${modules}${glue.replace(/\bimport\(/g, "offlineImport(")}
-const still = document.getElementById("still-status");
+const status = document.getElementById("loading-status");
 if (!location.hash) location.hash = ${JSON.stringify(fragment).replaceAll("<", "\\u003c")};
 __wbg_init({ module_or_path: offlineBytes("wasm") }).catch(
-  (error) => { still.textContent = ${JSON.stringify("{{page-wasm-blocked}}")}; console.error(error); },
+  (error) => { status.textContent = ${JSON.stringify("{{page-wasm-blocked}}")}; console.error(error); },
 );`;
   let blocks = "";
   for (const [id, name] of [["wasm", boot[2]], ...names.map((name) => [name, program + name])])

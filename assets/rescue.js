@@ -10,8 +10,6 @@
     theme ??= localStorage.getItem("conclave.theme");
   } catch {}
   if (theme === "dark" || (theme !== "light" && matchMedia("(prefers-color-scheme: dark)").matches)) root.dataset.theme = "dark";
-  // An embed must not show the default cluster while it loads.
-  if (/^#\/embed/.test(location.hash)) root.classList.add("embedded");
 
   function element(tag, text, className) {
     const made = document.createElement(tag);

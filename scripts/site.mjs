@@ -5,8 +5,9 @@ import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { visibleNames } from "./project-files.mjs";
-import { chunk } from "./build/chunk-table.mjs";
+import { writeBootScript } from "./build/boot.mjs";
 import { writeHashedFolder } from "./build/digest.mjs";
+import { listDownloads } from "./build/downloads.mjs";
 import { writeElement } from "./build/element.mjs";
 import { writeGallery } from "./build/gallery.mjs";
 import { LOCALES, SOURCE_LANGUAGE, catalog, catalogNames, languages, pageText, translate } from "./locales.mjs";
@@ -24,13 +25,14 @@ const PROGRAM = /^conclave-[0-9a-f]+/;
 
 /**
  * @param {string} root A folder with index.html, its assets and the program.
- * @param {{ locales?: string, modules?: string }} [options] `modules` is the folder of JavaScript modules that the
- *   caller has already bundled and adds itself.
+ * @param {{ locales?: string, modules?: string, chunkUrls?: Record<string, string[]> }} [options] `modules` is the folder
+ *   of JavaScript modules that the caller has already bundled and adds itself. `chunkUrls` has each chunk's code.
  */
-export function completeSite(root, { locales = LOCALES, modules } = {}) {
+export function completeSite(root, { locales = LOCALES, modules, chunkUrls = {} } = {}) {
   execFileSync(process.execPath, [join(import.meta.dirname, "rules.mjs"), root], { stdio: "inherit" });
   const translations = languages(locales).filter((tag) => tag !== SOURCE_LANGUAGE);
   writeElement(join(root, "embed.js"), translations);
+  writeBootScript(join(root, "boot.js"));
   const shared = readdirSync(root).filter((file) => !PROGRAM.test(file));
   // After `shared`, because all languages load the same copy.
   const bundler = join(import.meta.dirname, "custom/bundle.mjs");
@@ -41,10 +43,10 @@ export function completeSite(root, { locales = LOCALES, modules } = {}) {
   for (const language of translations) {
     const folder = join(root, language);
     for (const file of shared) cpSync(join(root, file), join(folder, file), { recursive: true });
-    localize(folder, language, locales, modules);
+    localize(folder, language, locales, modules, chunkUrls);
   }
   // Last, because the other languages start from copies of these files.
-  localize(root, SOURCE_LANGUAGE, locales, modules);
+  localize(root, SOURCE_LANGUAGE, locales, modules, chunkUrls);
 }
 
 /**
@@ -52,8 +54,9 @@ export function completeSite(root, { locales = LOCALES, modules } = {}) {
  * @param {string} language
  * @param {string} locales
  * @param {string} modules The folder of the JavaScript modules for custom algorithms.
+ * @param {Record<string, string[]>} chunkUrls
  */
-function localize(folder, language, locales, modules) {
+function localize(folder, language, locales, modules, chunkUrls) {
   writeContent(folder, language, locales);
   writeGallery(folder, join(locales, language));
   const catalogs = writeCatalogs(folder, language, locales, modules);
@@ -61,14 +64,14 @@ function localize(folder, language, locales, modules) {
   for (const script of SCRIPTS) rewrite(join(folder, script), (code) => fill(code, (id) => escapeScript(text(id))));
 
   const toRoot = language === SOURCE_LANGUAGE ? "./" : "../";
-  const preloads = chunk("startup").catalogs.map((name) => `<link rel="preload" href="${catalogs}/${name}.txt" as="fetch" crossorigin>`);
+  const downloads = listDownloads(readFileSync(join(folder, "index.html"), "utf8"), catalogs, (name) => chunkUrls[name] ?? []);
   const alternates = languages(locales)
     .filter((other) => other !== language)
     .map((other) => {
       const name = escapeHtml(pageText(other, locales)("page-language-name"));
       return `<link rel="alternate" hreflang="${other}" href="${toRoot}${other === SOURCE_LANGUAGE ? "" : `${other}/`}" title="${name}">`;
     });
-  const head = [`<meta name="catalogs" content="${catalogs}">`, ...preloads, ...alternates].join("\n");
+  const head = [`<meta name="catalogs" content="${catalogs}">`, `<meta name="downloads" content='${JSON.stringify(downloads)}'>`, ...alternates].join("\n");
   rewrite(join(folder, "index.html"), (html) =>
     fill(html, (id) => escapeHtml(text(id)))
       .replace(`<html lang="${SOURCE_LANGUAGE}">`, `<html lang="${language}">`)

@@ -1,13 +1,14 @@
 page-language-name = Deutsch
 page-title = Conclave: Leader-Wahl als Simulation
 page-description = Ein interaktiver Simulator für Leader-Wahlen. Lass Knoten abstürzen und partitioniere das Netzwerk, um Neuwahlen, Split Brain und Fencing in Raft, Paxos, Zab und fünf weiteren Algorithmen zu sehen.
-page-picture-label = Fünf vollständig vernetzte Knoten. N1 ist der Leader.
 page-loading = Der Simulator wird geladen
-page-noscript = Conclave läuft in deinem Browser und braucht JavaScript und WebAssembly. Das Bild zeigt fünf vollständig vernetzte Knoten mit N1 als Leader. Fällt N1 aus, laufen die Timeouts der anderen ab und sie wählen einen neuen Leader.
+page-press-received = Einen Moment. Das wird ausgeführt, sobald der Simulator geladen ist.
+page-noscript = Conclave läuft in deinem Browser und braucht JavaScript und WebAssembly.
+page-noscript-guide = Den Guide zur Leader-Wahl kannst du auch ohne beides lesen.
 
 ## Startup errors
 
-page-wasm-blocked = Der Simulator konnte nicht starten, weil dieser Browser WebAssembly blockiert. Das Bild zeigt das Ausgangsszenario.
+page-wasm-blocked = Der Simulator konnte nicht starten, weil dieser Browser WebAssembly blockiert.
 page-start-crashed = Der Simulator konnte wegen eines internen Fehlers nicht starten. Lade die Seite neu, um es noch einmal zu versuchen.
 page-download-failed = Der Simulator konnte nicht starten, weil ein Download fehlgeschlagen ist.
 page-retry = Erneut versuchen

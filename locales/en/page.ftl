@@ -5,13 +5,15 @@
 page-language-name = English
 page-title = Conclave: leader election, simulated
 page-description = An interactive leader election simulator. Crash nodes and partition the network to see re-election, split brain and fencing in Raft, Paxos, Zab and five other algorithms.
-page-picture-label = Five fully connected nodes. N1 is the leader.
 page-loading = Loading the simulator
-page-noscript = Conclave runs in your browser and needs JavaScript and WebAssembly. The picture shows five fully connected nodes with N1 as the leader. If N1 fails, the others time out and elect a new leader.
+# Shown if the user presses something while the recorded opening plays.
+page-press-received = One moment. This will happen as soon as the simulator has loaded.
+page-noscript = Conclave runs in your browser and needs JavaScript and WebAssembly.
+page-noscript-guide = You can read the guide to leader election without them.
 
 ## Startup errors
 
-page-wasm-blocked = The simulator could not start because this browser blocks WebAssembly. The picture shows the initial scenario.
+page-wasm-blocked = The simulator could not start because this browser blocks WebAssembly.
 page-start-crashed = The simulator could not start because of an internal error. Reload the page to try again.
 page-download-failed = The simulator could not start because a download failed.
 page-retry = Retry

@@ -11,11 +11,14 @@ const TRUNK_LINK = /<link data-trunk ([^>]*)>\n?/g;
  *
  * @param {string} folder
  * @param {string} program The caller adds PROGRAM.js and PROGRAM_bg.wasm.
+ * @param {number} [moduleBytes] The size of the latter, for the progress bar.
  */
-export function writePage(folder, program) {
+export function writePage(folder, program, moduleBytes) {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  const source = readFileSync("index.html", "utf8").replace(/<!--[^]*?-->\n?/g, "");
+  const source = readFileSync("index.html", "utf8")
+    .replace(/<!--[^]*?-->\n?/g, "")
+    .replace("<progress", moduleBytes ? `$& max="${moduleBytes}" value="0"` : "$&");
   const sheets = [...source.matchAll(TRUNK_LINK)]
     .map(([, text]) => attributes(text))
     .filter(({ rel }) => rel === "css");
@@ -43,10 +46,10 @@ export function writePage(folder, program) {
         throw new Error(`index.html: unsupported rel="${rel}"`);
     }
   });
-  const preloads = `<link rel="modulepreload" href="./${program}.js">
-<link rel="preload" href="./${program}_bg.wasm" as="fetch" type="application/wasm" crossorigin>
-`;
-  writeFileSync(join(folder, "index.html"), page.replace("</head>", `${preloads}</head>`));
+  // Below a style sheet, the largest download would wait for it.
+  const module = `<link rel="preload" href="./${program}_bg.wasm" as="fetch" type="application/wasm" crossorigin>\n`;
+  const script = `<link rel="modulepreload" href="./${program}.js">\n`;
+  writeFileSync(join(folder, "index.html"), page.replace('<link rel="stylesheet"', `${module}${script}$&`));
 }
 
 /**

@@ -3,6 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { minify } from "terser";
 import { dependencyFolders } from "../cargo.mjs";
+import { writeOpening } from "../opening/index.mjs";
 import { pageOptions, writeStaticPages } from "../pages/index.mjs";
 import { projectFiles } from "../project-files.mjs";
 import { completeSite } from "../site.mjs";
@@ -10,7 +11,7 @@ import { writeSearchIndexes } from "../site_search/write.mjs";
 import { digestFiles, programName, writeProgram } from "./digest.mjs";
 import { compileTool, enableSplitting } from "./module-tool.mjs";
 import { writePage } from "./page.mjs";
-import { CHUNK_FILES, printSizes } from "./size.mjs";
+import { printSizes } from "./size.mjs";
 import { WEB_TARGET, compileWebApp } from "./web-app.mjs";
 
 const DIST = "dist";
@@ -20,7 +21,6 @@ const SOURCES = [
   /^(src|crates\/[^/]+\/(?!tests)\w+|\.cargo|locales|style|assets|guide|npm|docs\/protocols|scripts)\//,
   /(^|\/)Cargo\.(toml|lock)$|^(index\.html|package-lock\.json)$/,
 ];
-const MINIFIED_SCRIPTS = ["boot.js", "rescue.js"];
 
 /** @returns {string} The build's options, and a hash of its sources. */
 function describeInputs() {
@@ -34,7 +34,7 @@ function describeInputs() {
 
 /** @param {string} inputs */
 function isUpToDate(inputs) {
-  return [join(DIST, "index.html"), STAMP, CHUNK_FILES].every(existsSync) && readFileSync(STAMP, "utf8") === inputs;
+  return [join(DIST, "index.html"), STAMP].every(existsSync) && readFileSync(STAMP, "utf8") === inputs;
 }
 
 /** @returns {Promise<string>} The path of the WebAssembly module. */
@@ -55,14 +55,15 @@ async function build(inputs) {
   // Binaryen takes seconds to load.
   const { splitProgram } = await import("./program.mjs");
   const { files, filesByChunk } = await splitProgram(compiled);
-  writePage(DIST, programName(files));
+  const program = programName(files);
+  writePage(DIST, program, files["_bg.wasm"].length);
   writeProgram(DIST, files);
-  writeFileSync(CHUNK_FILES, JSON.stringify(filesByChunk));
-  for (const script of MINIFIED_SCRIPTS) {
-    const { code = "" } = await minify(readFileSync(join(DIST, script), "utf8"));
-    writeFileSync(join(DIST, script), code);
-  }
-  completeSite(DIST);
+  const { code = "" } = await minify(readFileSync(join(DIST, "rescue.js"), "utf8"));
+  writeFileSync(join(DIST, "rescue.js"), code);
+  const toUrl = (/** @type {string} */ file) => `./${program}-${file}.wasm`;
+  const chunkUrls = Object.fromEntries(Object.entries(filesByChunk).map(([name, names]) => [name, names.map(toUrl)]));
+  completeSite(DIST, { chunkUrls });
+  await writeOpening(DIST);
   await writeSearchIndexes(DIST);
   await writeStaticPages(DIST);
   writeFileSync(STAMP, inputs);

@@ -50,7 +50,7 @@ test("each language reports a startup catalog that fails to load", async ({ page
   ]) {
     await page.goto(url);
     await expect(app.loadingStatus).toContainText(message);
-    await expect(app.placeholder).toBeVisible();
+    await expect(app.loadingStatus).toBeVisible();
   }
 });
 

@@ -119,7 +119,6 @@ test.describe("Escape works after Play was left while it loaded", () => {
     await expectLearn(page);
     await page.goBack();
     await held.requested();
-    await expect(play.title).toBeVisible();
     await page.goBack();
     await expect(page).toHaveURL(/#\/play\/raft/);
     await expectRecovery(page, held, async () => {

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ComparePage } from "./pages/compare.mjs";
 import { CounterexamplePanel } from "./pages/counterexample.mjs";
-import { Embed } from "./pages/embed.mjs";
+import { ElementHost, Embed } from "./pages/embed.mjs";
 import { ExercisePage } from "./pages/exercises.mjs";
 import { FilesDialog } from "./pages/files.mjs";
 import { InterviewPage } from "./pages/interview.mjs";
@@ -33,6 +33,13 @@ test("Play: crashing the leader causes a failover, which is explained and can be
   await play.whyButton.click();
   await expect(play.whySteps.first()).toBeVisible();
   await checkScreens(page, { viewports: ["desktop", "phone"] });
+});
+
+test("Play: an action that costs no leader is explained too", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open("#/play/raft?t=2s");
+  await play.crashNode(2);
+  await expect(play.answerRows.first()).toContainText("N2");
 });
 
 test("Play: every algorithm loads its text and elects a leader", async ({ page, requests }) => {
@@ -87,6 +94,20 @@ test("Embed: shows a cluster with a leader", async ({ page }) => {
   await openApp(page, "#/embed/raft?t=2s");
   await expect(new Embed(page).openLink).toBeVisible();
   await expect(new PlayPage(page).stage.leader).toBeVisible();
+});
+
+test("Embed: what a scenario needs beyond Raft is registered before its run opens", async ({ page }) => {
+  const patroni = "algorithm: lease, settings: { preset: patroni }, app: true";
+  const values = "algorithm: raft, script: [{ at: 1s, request: x=1 }], figure: { show: [roles, values] }";
+  for (const [scenario, at, text] of [
+    [values, "2s", /Client.*x=1.*confirmed/],
+    [`${patroni}, script: [{ at: 20s, crash: leader }]`, "90s", /Proxy/],
+    ["algorithm: paxos, settings: { preset: single_decree }", "1s", /propos/i],
+  ]) {
+    const element = `<leader-election start="${at}"><pre>{ ${scenario} }</pre></leader-election>`;
+    const { player } = (await ElementHost.open(page, element)).element();
+    await expect(player.html).toContainText(text);
+  }
 });
 
 test("Compare: shows two algorithms side by side", async ({ page }) => {

@@ -6,7 +6,7 @@ import { LearnIndex, LessonPage } from "./pages/learn.mjs";
 import { LogsPage } from "./pages/logs.mjs";
 import { PlayPage } from "./pages/play.mjs";
 import { ShareDialog } from "./pages/share.mjs";
-import { LoadError, Placeholder } from "./pages/start.mjs";
+import { LoadError, LoadingScreen } from "./pages/start.mjs";
 import { openApp, waitInPage } from "./support/app.mjs";
 import { expectAccessible } from "./support/screens.mjs";
 import { expect, test } from "./support/test.mjs";
@@ -215,12 +215,12 @@ test.describe("a failed download", () => {
   ]) {
     test(`of the ${name} can be retried, and keeps the URL's run`, async ({ page, allowErrors }) => {
       allowErrors(/the styles could not be loaded/);
-      const placeholder = new Placeholder(page);
+      const loading = new LoadingScreen(page);
       const reconnect = await disconnect(page, file);
       await page.goto(`./${RUN}`);
-      await expect(placeholder.status).toHaveText("The simulator could not start because a download failed.");
+      await expect(loading.status).toHaveText("The simulator could not start because a download failed.");
       await reconnect();
-      await placeholder.retry.click();
+      await loading.retry.click();
       await expectPage(page, "Play");
       await new PlayPage(page).expectTime().toBe(3000);
     });

@@ -1,7 +1,8 @@
 // The app starts from static files, and explains why if it can't.
-import { firstLoad, measureDownloads, nextLoad } from "../../scripts/build/size.mjs";
+import { measureDownloads, visitFiles } from "../../scripts/build/size.mjs";
 import { PlayPage } from "./pages/play.mjs";
-import { Placeholder } from "./pages/start.mjs";
+import { LoadError, LoadingScreen, Opening } from "./pages/start.mjs";
+import { appStarted } from "./support/app.mjs";
 import { holdDownloads } from "./support/network.mjs";
 import { mouse, offset } from "./support/pointers.mjs";
 import { expectAccessible } from "./support/screens.mjs";
@@ -19,13 +20,33 @@ test("the app loads each file once, and only files that the size ceiling counts"
   await page.waitForLoadState("networkidle");
   const loaded = requests.map((url) => url.slice(appUrl.length) || "index.html");
   expect(loaded).toEqual([...new Set(loaded)]);
-  const counted = new Set([...firstLoad(BUILD), ...nextLoad(BUILD)]);
-  expect(loaded.filter((file) => !counted.has(file))).toEqual([]);
+  const counted = new Set(visitFiles(BUILD));
+  expect(loaded.filter((file) => !counted.has(file) && !file.startsWith("opening/"))).toEqual([]);
 });
 
-test("a visit with no interaction stays under 900 KiB with gzip", () => {
-  expect(measureDownloads(BUILD).visitKiB).toBeLessThan(900);
+test("with gzip, a visit with no interaction stays under 900 KiB, and its opening under 80 KiB", () => {
+  const { visitKiB, openingKiB } = measureDownloads(BUILD);
+  expect(visitKiB).toBeLessThan(900);
+  expect(openingKiB).toBeLessThan(80);
 });
+
+for (const route of ["", "#/play/raft?t=2s", "#/embed/raft?t=2s"]) {
+  test(`all that "${route}" needs is requested before the first module has arrived`, async ({ page, requests }) => {
+    const held = await holdDownloads(page, /_bg\.wasm$/);
+    await page.goto(`./${route}`, { waitUntil: "commit" });
+    await expect.poll(() => requests).toContainEqual(expect.stringMatching(/-shared-base\.wasm$/));
+    // Anything that is first requested from here on never arrives.
+    await page.waitForTimeout(500);
+    const early = new Set(requests);
+    await page.route(
+      ({ href }) => !early.has(href),
+      () => {},
+    );
+    held.release();
+    await appStarted(page);
+    await expect(new PlayPage(page).stage.nodes).toHaveCount(5);
+  });
+}
 
 test("the Content Security Policy blocks inline scripts", async ({ page, allowErrors }) => {
   allowErrors(/Content Security Policy/);
@@ -39,25 +60,18 @@ test("the Content Security Policy blocks inline scripts", async ({ page, allowEr
   expect(didRun).toBe(false);
 });
 
-test("if the controls fail to load, the cluster still runs and an error says so", async ({ page, allowErrors }) => {
+test("if the controls fail to load, the opening goes on, and Retry starts the app", async ({ page, allowErrors }) => {
   allowErrors(/ERR_FAILED/, /Failed to fetch/);
-  const play = new PlayPage(page);
-  await page.route(/controls[^/]*\.(wasm|css)$/, (route) => route.abort());
+  const error = new LoadError(page);
+  const controls = /-controls\.wasm$/;
+  await page.route(controls, (route) => route.abort());
   await page.goto("./");
-  await expect(play.loadError).toContainText("failed to load");
-  await play.expectLeader();
-});
-
-test("a drag can cut off the leader before the controls have loaded", async ({ page }) => {
-  const play = new PlayPage(page);
-  const held = await holdDownloads(page, /-controls\.wasm$/);
-  await page.goto("./");
-  await held.requested();
-  await play.expectLeader();
-  const leader = await play.stage.nodeCenter(1);
-  await mouse(page).drag(leader, offset(leader, -120, 0));
-  await expect(play.stage.sides).toContainText("1 of 5");
-  await expect(play.title).toHaveText(/^N\d took over after/);
+  await expect(error.message).toContainText("failed to load");
+  await expect(new Opening(page).title).toHaveText(/^N1 is the leader/);
+  await page.unroute(controls);
+  await error.retry.click();
+  await appStarted(page);
+  await new PlayPage(page).expectLeader();
 });
 
 test("a dragged node stays visible until the preview has loaded to draw it", async ({ page }) => {
@@ -76,26 +90,25 @@ test("a dragged node stays visible until the preview has loaded to draw it", asy
   await expect(dragged).toHaveCSS("opacity", "0");
 });
 
-test("if WebAssembly is blocked, the page says so and keeps its picture", async ({ page, allowErrors }) => {
+test("if WebAssembly is blocked, the page says so and plays the opening", async ({ page, allowErrors }) => {
   allowErrors(/WebAssembly is missing/);
-  const placeholder = new Placeholder(page);
   await page.addInitScript(() => delete globalThis.WebAssembly);
   await page.goto("./");
-  await expect(placeholder.status).toHaveText(
-    "The simulator could not start because this browser blocks WebAssembly. The picture shows the initial scenario.",
-  );
-  await expect(placeholder.picture).toBeVisible();
+  await expect(new Opening(page).title).toHaveText(/^N1 is the leader/);
+  const { status } = new LoadingScreen(page);
+  await expect(status).toHaveText("The simulator could not start because this browser blocks WebAssembly.");
+  await expect(status).toBeInViewport();
   await expectAccessible(page);
 });
 
 test.describe("without JavaScript", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("the page shows a picture and names its requirements", async ({ page }) => {
-    const placeholder = new Placeholder(page);
+  test("the page names its requirements, and links to the guide", async ({ page }) => {
+    const loading = new LoadingScreen(page);
     await page.goto("./");
-    await expect(placeholder.picture).toBeVisible();
-    expect(await placeholder.root.innerText()).toContain("needs JavaScript and WebAssembly");
-    await expect(placeholder.status).toBeHidden();
+    expect(await loading.root.innerText()).toContain("needs JavaScript and WebAssembly");
+    await expect(loading.root.getByRole("link")).toHaveAttribute("href", "guide/");
+    await expect(loading.status).toBeHidden();
   });
 });

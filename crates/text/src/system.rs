@@ -24,7 +24,7 @@ type DescribeCost = fn(&dyn Simulation, Scope, Option<&Failover>) -> SystemCost;
 
 static REGISTERED: OnceLock<DescribeCost> = OnceLock::new();
 
-/// With the `split` feature, this links the code that describes a failover's cost into the calling chunk and enables it.
+/// With the `on-demand` feature, this links the code that describes a failover's cost into the calling chunk and enables it.
 pub fn register() {
     REGISTERED.get_or_init(|| describe_cost);
 }
@@ -34,7 +34,7 @@ pub(crate) fn cost(sim: &dyn Simulation, scope: Scope, failover: Option<&Failove
     if !sim.has_system() {
         return SystemCost::default();
     }
-    #[cfg(not(feature = "split"))]
+    #[cfg(not(feature = "on-demand"))]
     register();
     let describe = REGISTERED.get().expect("the `system` chunk should have registered its text");
     describe(sim, scope, failover)

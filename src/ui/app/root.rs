@@ -15,7 +15,7 @@ pub fn App() -> impl IntoView {
     let container = NodeRef::<html::Div>::new();
     spawn(async move {
         if catalogs::load_startup().await.is_err() {
-            // Without a catalog there is no text for the error. assets/boot.js has its own.
+            // Without a catalog there is no text for the error. src/js/boot has its own.
             let _ = web_sys::Event::new("conclave-load-failed").map(|event| window().dispatch_event(&event));
         } else if let Some(container) = container.get_untracked() {
             router::start(container.into());

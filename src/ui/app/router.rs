@@ -34,8 +34,8 @@ impl Router {
     fn show_page(self) {
         self.outlet.show(async move {
             let page = load_page(Callback::new(move |()| self.navigation.start(self.reopen()))).await;
-            // Remove the static image of a cluster that is shown while the app starts.
-            dom::query("#still").iter().for_each(Element::remove);
+            // The recorded opening takes this as its cue to hand over (src/js/boot/opening).
+            dom::query("#loading").iter().for_each(Element::remove);
             page
         });
     }

@@ -7,6 +7,7 @@ use crate::ui::browser::loading::protocols::load_all_protocols;
 use crate::ui::features::answers::record_actions;
 use crate::ui::features::log_import::log_detection::listen_for_dropped_logs;
 use crate::ui::features::url_loading::load_engines;
+use crate::ui::pages::play::controls::load_controls;
 use crate::ui::pages::play::page::DefaultPage;
 use crate::ui::pages::{compare, embed, lab, learn, logs, play, search};
 use conclave_formats::url::{Page, PageKind};
@@ -21,9 +22,10 @@ pub async fn load_page(reopen: Callback<()>) -> ViewFn {
 async fn try_load_page(reopen: Callback<()>) -> Result<ViewFn, ChunkLoadError> {
     let page = if history::is_default_route() { PageKind::Play } else { resolve_page().await? };
     history::set_current_page(page);
-    // The default URL needs no chunks.
+    // The default URL needs no URL parser.
     if history::is_default_route() {
-        return Ok(ViewFn::from(move || view! { <DefaultPage reopen/> }));
+        let controls = load_controls().await?;
+        return Ok(ViewFn::from(move || view! { <DefaultPage controls reopen/> }));
     }
     if matches!(page, PageKind::Play | PageKind::Embed | PageKind::Logs) && !load_engines(Occasion::Startup).await? {
         return Ok(ViewFn::default());
@@ -53,7 +55,7 @@ async fn load_view(page: PageKind, reopen: Callback<()>) -> Result<ViewFn, Chunk
         PageKind::Play => {
             // Play works without these, and asks for them again.
             drop(record_actions().await);
-            play::deep_link::load_page(reopen).await
+            play::deep_link::load_page(load_controls().await?, reopen).await
         }
         PageKind::Search => search::page::load_page().await,
     }

@@ -5,8 +5,7 @@ import { expect } from "../support/test.mjs";
 export class TranslatedPage {
   constructor(page) {
     this.page = page;
-    this.placeholder = page.locator("#still svg");
-    this.loadingStatus = page.locator("#still-status");
+    this.loadingStatus = page.locator("#loading-status");
     this.headline = page.locator(".headline h1");
     this.menu = page.locator("[data-menu=main]");
     this.language = page.locator(".menu-item[lang]");

@@ -23,10 +23,9 @@ export async function presetOpenPanels(page) {
   }, INSPECT_AND_DIAGRAM);
 }
 
-/** Waits until the app has replaced the placeholder picture and its lazily loaded controls have arrived. */
+/** Waits until the app has replaced the progress bar or the recorded opening. */
 export async function appStarted(page) {
-  await page.locator("#still").waitFor({ state: "detached" });
-  await page.waitForFunction(() => !document.querySelector("[data-coming]"));
+  await page.locator("#loading, #opening").first().waitFor({ state: "detached" });
 }
 
 /**

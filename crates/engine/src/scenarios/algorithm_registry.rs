@@ -1,6 +1,6 @@
 //! The list of all algorithms, and the registry through which scenarios look them up.
 //!
-//! With the `split` feature, every protocol but the first is in a lazily loaded chunk. Until `register` is called for
+//! With the `on-demand` feature, every protocol but the first is in a lazily loaded chunk. Until `register` is called for
 //! it, `Algorithm::is_loaded` is false and its scenarios fail to open.
 
 use super::scenario::{Scenario, ScenarioError};
@@ -105,7 +105,7 @@ impl ProtocolVtable {
 impl Registration {
     pub const fn new<P: Explained>(id: &'static str, key: u8) -> Registration {
         // The unit tests open no scenario, and would take five times as long to compile with the protocols.
-        let is_linked = !cfg!(test) && (key == DEFAULT_KEY || cfg!(not(feature = "split")));
+        let is_linked = !cfg!(test) && (key == DEFAULT_KEY || cfg!(not(feature = "on-demand")));
         let init: Option<fn() -> ProtocolVtable> = if is_linked { Some(ProtocolVtable::new::<P>) } else { None };
         Registration { id, key, init, vtable: OnceLock::new(), code: None }
     }
@@ -422,8 +422,8 @@ fn apply_before_boot<P: Protocol>(config: &mut WorldConfig<P>, fault: &Fault) {
     }
 }
 
-/// Registers `P` as the lazily loaded implementation of algorithm `id`. Its code is linked into the calling wasm chunk.
-pub fn register<P: Explained>(id: &str) {
+#[cfg(feature = "on-demand")]
+fn register_protocol<P: Explained>(id: &str) {
     if let Some(Algorithm(registration)) = Algorithm::by_id(id) {
         registration.vtable.get_or_init(ProtocolVtable::new::<P>);
     }
@@ -436,6 +436,15 @@ macro_rules! define_registry {
             [$(Registration::new::<crate::protocols::$module::$process>(stringify!($id), $key)),*];
 
         const DEFAULT_KEY: u8 = [$($key),*][0];
+
+        /// One function for each algorithm, which links its code into the calling chunk and enables it. They aren't
+        /// generic, so that the protocols are compiled with the engine's optimization level.
+        #[cfg(feature = "on-demand")]
+        pub mod register {
+            $(pub fn $id() {
+                super::register_protocol::<crate::protocols::$module::$process>(stringify!($id));
+            })*
+        }
     };
 }
 for_all_protocols!(define_registry);

@@ -9,6 +9,7 @@ mod site_job;
 mod still;
 
 pub use block_options::{BlockOptions, OPTIONS_LINE};
+pub use recorded::opening::{OpeningJob, record_opening};
 pub use scenario_html::{Block, Checked, recording_warning};
 pub use site_job::run_site_job;
 pub use still::{Embed, Still};

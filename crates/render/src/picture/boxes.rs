@@ -50,7 +50,7 @@ struct Renderers {
 
 static FIGURE_VALUES: OnceLock<Boxes> = OnceLock::new();
 
-/// With the `split` feature, this links a figure's `values` layer into the calling chunk and enables it. Call it before
+/// With the `on-demand` feature, this links a figure's `values` layer into the calling chunk and enables it. Call it before
 /// the run opens, because the layer needs the accounts of its writes.
 pub fn register_values() {
     actions::register();
@@ -100,9 +100,9 @@ impl Boxes {
     /// The cards and the board. A caller has to ask for `VALUES`.
     pub const ALL: Boxes = Boxes { cards: Boxes::CARDS.cards, ..Boxes::BOARD };
 
-    /// The boxes for a figure's `values` layer. With the `split` feature, there are none before `register_values`.
+    /// The boxes for a figure's `values` layer. With the `on-demand` feature, there are none before `register_values`.
     pub(crate) fn figure_values() -> Boxes {
-        #[cfg(not(feature = "split"))]
+        #[cfg(not(feature = "on-demand"))]
         register_values();
         FIGURE_VALUES.get().copied().unwrap_or_default()
     }

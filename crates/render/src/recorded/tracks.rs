@@ -3,7 +3,7 @@
 use super::ClickTargets;
 use crate::export::visible_messages;
 use crate::model::motion::VisibleMessage;
-use crate::model::{Point, escape_xml};
+use crate::model::{Point, Rect, escape_xml};
 use crate::picture::{Hotspot, Mark, PartKey, Picture, Sprite, StageOptions, StageState, render_marks};
 use crate::story::{FigureStory, Pace, RecordError};
 use conclave_engine::sim::{Micros, Simulation};
@@ -132,6 +132,11 @@ impl StageTracks {
             countdown_steps: None,
             airborne: Vec::new(),
         }
+    }
+
+    /// The coordinate system of the last picture.
+    pub fn bounds(&self) -> Rect {
+        self.picture.as_ref().map(|picture| picture.layout.bounds).unwrap_or_default()
     }
 
     fn capture_parts(&mut self, state: StageState, targets: &ClickTargets, now: Micros) {

@@ -26,7 +26,7 @@ pub use holds::Hold;
 pub use key_moment::{default_start, key_moment, key_span, shortly_before};
 pub use reading_time::reading_time;
 pub use scan::event_limit;
-pub use schedule::{Pace, PlannedFrame};
+pub use schedule::{FRAME_TIME, Pace, PlannedFrame};
 pub use slides::{Slides, after_steps};
 pub use speed::{SPEEDS, default_speed, menu_speeds};
 pub use write_pacer::MAX_SLOW_TIME_FOR_WRITES;

@@ -28,7 +28,7 @@ type Describe = fn(&dyn Simulation) -> Option<Headline>;
 
 static REGISTERED: OnceLock<Describe> = OnceLock::new();
 
-/// With the `split` feature, this links the headline's code into the calling chunk and enables it.
+/// With the `on-demand` feature, this links the headline's code into the calling chunk and enables it.
 pub fn register() {
     REGISTERED.get_or_init(|| describe);
 }
@@ -38,7 +38,7 @@ pub(super) fn headline(sim: &dyn Simulation) -> Option<Headline> {
     if sim.elects_leader() {
         return None;
     }
-    #[cfg(not(feature = "split"))]
+    #[cfg(not(feature = "on-demand"))]
     register();
     let describe = REGISTERED.get().expect("the `paxos` chunk should have registered its headline");
     describe(sim)

@@ -6,7 +6,7 @@ export class Clock {
   #times;
   #skips;
 
-  /** @param {import("./format.js").Run} run */
+  /** @param {Pick<import("./format.js").Run, "start" | "clock">} run */
   constructor({ start, clock }) {
     this.#positions = accumulate([0, ...clock.real]);
     this.#times = accumulate([start, ...clock.simulated]);

@@ -3,7 +3,6 @@
 use super::chunk_macro::ChunkLoadError;
 use super::chunk_table;
 use crate::ui::browser::dom;
-use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_text::catalog;
 use js_sys::{Promise, Reflect};
 use std::cell::RefCell;
@@ -34,14 +33,8 @@ thread_local! {
 /// Loads the translation catalogs that are needed before anything is shown.
 pub async fn load_startup() -> Result<(), ChunkLoadError> {
     catalog::on_missing(|id| console_error(&format!("The message {id} is not in any loaded catalog.")));
-    // Without code splitting every protocol is present from the start, so no chunk would ever fetch its catalog.
-    let protocols = Algorithm::all().map(Algorithm::id).chain(["system"]).filter(|_| cfg!(not(feature = "split")));
-    let chunks = protocols.chain(["startup"]);
-    chunks.clone().for_each(request);
-    for chunk in chunks {
-        load(chunk).await?;
-    }
-    Ok(())
+    request("startup");
+    load("startup").await
 }
 
 /// Starts fetching the translation catalogs that the lazily loaded code chunk named `chunk` needs, so that they

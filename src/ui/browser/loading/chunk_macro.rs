@@ -9,7 +9,7 @@
 //!
 //! Every algorithm except Raft has a chunk that registers it, and so does the system around an election. A scenario
 //! that needs an unregistered one fails to open. If a chunk registers a simulation without its text or picture, the app
-//! panics with that chunk's name.
+//! panics with that chunk's name. The development build registers in the same way, so `make test` notices an omission.
 
 use super::{catalogs, retry, styles};
 use crate::ui::browser::scope::{BoxedFuture, finish_for_app};

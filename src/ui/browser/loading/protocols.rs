@@ -19,7 +19,7 @@ macro_rules! protocol_chunks {
      $($id:ident $key:literal $module:ident::$process:ident;)*) => {
         $(chunk! { $id:
             fn $id() -> () {
-                algorithm_registry::register::<conclave_engine::protocols::$module::$process>(stringify!($id));
+                algorithm_registry::register::$id();
                 register_text!($id);
             }
         })*

@@ -58,7 +58,8 @@ impl StageContext {
     pub fn viewport(&self) -> (Point, f64) {
         let Some(element) = self.element.get_untracked() else { return (Point::default(), 1.0) };
         let rect = element.get_bounding_client_rect();
-        (Point::new(rect.left(), rect.top()), self.signals.bounds.get_untracked().w / rect.width().max(1.0))
+        let picture = self.signals.fit_into(Rect::new(rect.left(), rect.top(), rect.width(), rect.height()));
+        (Point::new(picture.x, picture.y), self.signals.bounds.get_untracked().w / picture.w)
     }
 
     /// Selects `hit` and opens its menu, at the point `at` if the target is a long line or a region. While the user

@@ -15,7 +15,10 @@ pub(super) fn MessageName(ctx: StageContext) -> impl IntoView {
     // Moving the label left by its own share of the width keeps it inside the stage.
     let position = move || {
         let (at, bounds) = (signals.message_name.with(|name| name.as_ref().map(|(_, at)| *at))?, signals.bounds.get());
-        let [x, y] = [at.x / bounds.w, at.y / bounds.h].map(|share| fmt_num(100.0 * share));
+        let area = signals.area.get();
+        let picture = signals.fit_into(area);
+        let on_stage = Point::new(picture.x + at.x * picture.w / bounds.w, picture.y + at.y * picture.h / bounds.h);
+        let [x, y] = [on_stage.x / area.w, on_stage.y / area.h].map(|share| fmt_num(100.0 * share));
         let dy = if at.y < 64.0 { "1.25rem" } else { "calc(-100% - 1.25rem)" };
         Some(format!("left:{x}%;top:{y}%;translate:-{x}% {dy}"))
     };

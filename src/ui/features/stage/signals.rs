@@ -40,6 +40,8 @@ pub struct StageSignals {
     pub(super) bounds: RwSignal<Rect>,
     /// The part of the stage that the picture fills, in units of 1/16 rem.
     pub(super) area: RwSignal<Rect>,
+    /// The size at which the recorded opening drew the picture. The stage keeps it until the nodes move anyway.
+    pub recorded_size: RwSignal<Option<(f64, f64)>>,
     /// Counts the times that a partition has opened, changed or healed.
     pub(super) rearrangements: RwSignal<u32>,
     pub shows_legend: RwSignal<bool>,
@@ -94,6 +96,7 @@ impl StageSignals {
             boxes: RwSignal::new(Boxes::NONE),
             bounds: RwSignal::new(area),
             area: RwSignal::new(area),
+            recorded_size: RwSignal::new(None),
             rearrangements: RwSignal::new(0),
             shows_legend: RwSignal::new(true),
             layers: RwSignal::new(Layers::default()),
@@ -217,6 +220,13 @@ impl StageSignals {
             frame.painter.marked = message;
             self.paint(frame);
         });
+    }
+
+    /// The part of `frame` that the picture fills: as much as its proportions allow, in the middle.
+    pub(super) fn fit_into(&self, frame: Rect) -> Rect {
+        let bounds = self.bounds.get_untracked();
+        let scale = (frame.w.max(1.0) / bounds.w).min(frame.h.max(1.0) / bounds.h);
+        Rect::from_center(frame.center(), bounds.w * scale, bounds.h * scale)
     }
 
     pub(super) fn view_box(&self) -> String {

@@ -30,12 +30,16 @@ use leptos::{html, svg};
 
 /// How long nodes glide when a partition opens or heals. It is a little longer than `--d-slow`.
 const MOVE_MS: u32 = 450;
+/// The size that a stage has until it has been measured.
+const UNMEASURED_SIZE: (f64, f64) = (936.0, 488.0);
 
 /// The stage: the animated drawing of the cluster's nodes, links and messages. It fills its container.
 #[component]
 pub(super) fn Stage(ctx: StageContext) -> impl IntoView {
     let signals = ctx.signals;
-    track_layout(ctx, stage_size(ctx.element));
+    let size = stage_size(ctx.element);
+    track_layout(ctx, size);
+    leave_recorded_size(ctx, size);
     render_effect(move || {
         if let Some(stage) = ctx.element.get() {
             untrack(|| pointer_input::listen(ctx, &stage));
@@ -146,7 +150,7 @@ chunk! { boxes:
 
 /// A signal with the stage's width and height, in layout units (1/16 rem).
 fn stage_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
-    let size = RwSignal::new((936.0, 488.0));
+    let size = RwSignal::new(UNMEASURED_SIZE);
     render_effect(move || {
         let Some(stage) = stage.get() else { return };
         let element = stage.clone();
@@ -164,6 +168,21 @@ fn stage_size(stage: NodeRef<html::Section>) -> RwSignal<(f64, f64)> {
     size
 }
 
+/// Gives the picture the whole stage at the first change that moves its nodes.
+fn leave_recorded_size(ctx: StageContext, size: RwSignal<(f64, f64)>) {
+    let signals = ctx.signals;
+    let mut first = None;
+    render_effect(move || {
+        if signals.recorded_size.get().is_none() || size.get() == UNMEASURED_SIZE {
+            return;
+        }
+        let state = (size.get(), signals.rearrangements.get(), signals.topology.get(), ctx.session.generation().get());
+        if *first.get_or_insert(state) != state || signals.needs_board.get() {
+            signals.recorded_size.set(None);
+        }
+    });
+}
+
 /// Passes the picture its size and its other options.
 fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
     let (signals, has_log, preferences) = (ctx.signals, log_layer(ctx), use_context::<Preferences>());
@@ -174,6 +193,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
     });
     render_effect(move || {
         let (area, selection) = (signals.area.get(), ctx.session.selected().get());
+        let (width, height) = signals.recorded_size.get().unwrap_or((area.w, area.h));
         let mut options = StageOptions {
             layers: signals.layers.get().with(StageLayer::Log, has_log.get()),
             boxes: signals.boxes.get(),
@@ -184,7 +204,7 @@ fn track_layout(ctx: StageContext, size: RwSignal<(f64, f64)>) {
             prospects: prospects(ctx),
             explains_dashed_lines: ctx.is_play_page,
             is_phone: ctx.is_play_page && is_phone.get(),
-            ..StageOptions::sized(area.w, area.h)
+            ..StageOptions::sized(width, height)
         };
         if preferences.is_some_and(|preferences| preferences.presentation.get()) {
             let screen_width = document().document_element().map_or(0, |root| root.client_width());

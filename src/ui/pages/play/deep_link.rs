@@ -1,5 +1,6 @@
 //! Opens the Play page with the run that a non-default URL names.
 
+use super::controls::Controls;
 use super::page::PlayPage;
 use crate::ui::browser::history;
 use crate::ui::browser::loading::chunk_macro::chunk;
@@ -16,12 +17,12 @@ use leptos::prelude::*;
 
 chunk! { address:
     /// Builds the page for the current URL and opens its run. The code for its protocols must already be loaded.
-    pub fn load_page(reopen: Callback<()>) -> ViewFn {
-        ViewFn::from(move || build_page(history::current_route(), reopen))
+    pub fn load_page(controls: Controls, reopen: Callback<()>) -> ViewFn {
+        ViewFn::from(move || build_page(history::current_route(), controls, reopen))
     }
 }
 
-fn build_page(route: AppRoute, reopen: Callback<()>) -> AnyView {
+fn build_page(route: AppRoute, controls: Controls, reopen: Callback<()>) -> AnyView {
     let (Page::Play(run), view) = (&route.page, &route.view) else { return ().into_any() };
     let tool = TeachingTool::from_url(&history::hash()).filter(|_| !view.locked);
     let autoplay = !prefers_reduced_motion();
@@ -51,7 +52,7 @@ fn build_page(route: AppRoute, reopen: Callback<()>) -> AnyView {
         overlays.exam.set(tool == Some(TeachingTool::Exam));
         overlays.panels.open_shared_tabs(&tabs);
     });
-    view! { <PlayPage session preferences alerts reopen appearance_query locked open_overlays/> }.into_any()
+    view! { <PlayPage controls session preferences alerts reopen appearance_query locked open_overlays/> }.into_any()
 }
 
 chunk! { lab:

@@ -12,7 +12,7 @@ use std::sync::Arc;
 /// A node can still be catching up after this many later actions.
 const FOLLOWED_ACCOUNTS: usize = 8;
 
-/// With the `split` feature, this links the accounts of actions into the calling chunk. Call it before the first action.
+/// With the `on-demand` feature, this links the accounts of actions into the calling chunk. Call it before the first action.
 pub fn register() {
     ACTION_READER.get_or_init(|| || Box::new(ActionLog::default()));
 }

@@ -65,7 +65,7 @@ struct FailoverReader<S> {
 }
 
 pub fn reader<S: Strategy>(rules: Rules) -> Box<dyn Reader> {
-    #[cfg(not(feature = "split"))]
+    #[cfg(not(feature = "on-demand"))]
     super::actions::register();
     let findings = Findings { rules, failovers: Vec::new(), stalls: Vec::new() };
     Box::new(FailoverReader {

@@ -54,7 +54,7 @@ pub(super) struct Hooks {
 
 static HOOKS: OnceLock<Hooks> = OnceLock::new();
 
-/// With the `split` feature, this links the system's code into the calling chunk and enables it.
+/// With the `on-demand` feature, this links the system's code into the calling chunk and enables it.
 pub fn register_system() {
     HOOKS.get_or_init(|| Hooks {
         after_step: |host| {
@@ -76,7 +76,7 @@ pub fn is_system_loaded() -> bool {
 }
 
 pub(super) fn hooks() -> Option<&'static Hooks> {
-    #[cfg(not(feature = "split"))]
+    #[cfg(not(feature = "on-demand"))]
     register_system();
     HOOKS.get()
 }

@@ -5,6 +5,7 @@
 //! recordings into their pages, so the player must keep reading every version.
 
 mod clock;
+pub(super) mod opening;
 mod stage;
 
 use conclave_engine::sim::Micros;

@@ -82,7 +82,7 @@ pub(super) struct Renderers {
 
 static RENDERERS: OnceLock<Renderers> = OnceLock::new();
 
-/// With the `split` feature, this links the drawing code into the calling chunk and enables it.
+/// With the `on-demand` feature, this links the drawing code into the calling chunk and enables it.
 pub fn register_system() {
     RENDERERS.get_or_init(|| Renderers {
         capture,
@@ -92,7 +92,7 @@ pub fn register_system() {
 }
 
 pub(super) fn renderers() -> &'static Renderers {
-    #[cfg(not(feature = "split"))]
+    #[cfg(not(feature = "on-demand"))]
     register_system();
     RENDERERS.get().expect("the `system` chunk should have registered its drawing code")
 }

@@ -1,0 +1,164 @@
+// Collects what the user does during the opening, and repeats it in the simulator.
+
+const CONTROLS = "button, a, input, select, [role=slider], .stage";
+/** These are used by pointing and dragging. */
+const SURFACES = ".stage, [role=slider]";
+/** These only open something. Any other press is about the moment on screen, so the run waits there. */
+const OPENERS = ".site-header *, [aria-haspopup], [aria-controls]";
+/** The keys that can be shortcuts. Enter and Tab work as in any page. */
+const SHORTCUT = /^(.|Arrow(Left|Right)|Page(Up|Down))$/;
+/** A tap's click comes this soon after the finger has lifted. */
+const CLICK_DELAY_MS = 100;
+
+/** @typedef {{ name: string, repeat: (control: HTMLElement) => void }} Press */
+
+export class EarlyPresses {
+  #root;
+  #onPress;
+  /** @type {Press[]} */
+  #presses = [];
+  /** @type {{ surface: Element, events: PointerEvent[] } | undefined} */
+  #stroke;
+  #releasedAt = -Infinity;
+
+  /**
+   * @param {HTMLElement} root
+   * @param {(holdsRun: boolean) => void} onPress
+   */
+  constructor(root, onPress) {
+    this.#root = root;
+    this.#onPress = onPress;
+    const listeners = new AbortController();
+    this.stopListening = () => listeners.abort();
+    root.addEventListener("click", (event) => this.#onClick(event));
+    root.addEventListener("change", (event) => this.#onChange(event));
+    root.addEventListener("submit", (event) => this.#onSubmit(event));
+    for (const type of /** @type {const} */ (["pointerdown", "pointermove", "pointerup", "pointercancel"])) {
+      root.addEventListener(type, (event) => this.#onPointer(event));
+    }
+    addEventListener("keydown", (event) => this.#onKey(event), { capture: true, signal: listeners.signal });
+  }
+
+  /** Whether a pointer is down, or the list of speeds is open. */
+  get isInProgress() {
+    return performance.now() < this.#releasedAt + CLICK_DELAY_MS || this.#root.querySelector(":is(select:open)");
+  }
+
+  /**
+   * Moves the focus and the typed text to `app`, and repeats the presses there in order.
+   *
+   * @param {HTMLElement} app
+   * @param {() => void} removeOpening
+   */
+  async replayIn(app, removeOpening) {
+    this.stopListening();
+    const controls = [...app.querySelectorAll(CONTROLS)].filter((control) => control.getClientRects().length > 0);
+    const find = (/** @type {string} */ name) =>
+      /** @type {HTMLElement | undefined} */ (controls.find((control) => nameOf(control) === name));
+    const focused = document.activeElement?.closest(CONTROLS);
+    const typed = this.#root.querySelector("input");
+    const field = typed?.value && find(nameOf(typed));
+    const presses = this.#presses.map(({ name, repeat }) => ({ control: name ? find(name) : app, repeat }));
+    removeOpening();
+    if (focused) find(nameOf(focused))?.focus();
+    if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
+    for (const { control, repeat } of presses) {
+      if (control) repeat(control);
+      await new Promise(requestAnimationFrame);
+    }
+  }
+
+  /**
+   * @param {Element} control
+   * @param {Press["repeat"]} repeat
+   */
+  #add(control, repeat) {
+    this.#presses.push({ name: nameOf(control), repeat });
+    if (!control.matches(SURFACES)) control.classList.add("pressed-early");
+    this.#onPress(!control.matches(OPENERS));
+  }
+
+  /** @param {MouseEvent} event */
+  #onClick(event) {
+    const button = /** @type {Element} */ (event.target).closest("button, .skip-link");
+    if (!button) return;
+    event.preventDefault();
+    // A second press would close the menu that the first one opens.
+    if (this.#presses.some(({ name }) => name === nameOf(button))) return;
+    this.#add(button, (control) => {
+      // This closes the menu that an earlier press opened.
+      control.dispatchEvent(new PointerEvent("pointerdown", { bubbles: true }));
+      control.click();
+    });
+  }
+
+  /** @param {Event} event */
+  #onChange({ target }) {
+    if (!(target instanceof HTMLSelectElement)) return;
+    const { value } = target;
+    this.#add(target, (control) => {
+      Object.assign(control, { value }).dispatchEvent(new Event("change", { bubbles: true }));
+    });
+  }
+
+  /** @param {SubmitEvent} event */
+  #onSubmit(event) {
+    event.preventDefault();
+    const field = /** @type {HTMLFormElement} */ (event.target).elements[0];
+    this.#add(field, (control) => control.closest("form")?.requestSubmit());
+  }
+
+  /** @param {PointerEvent} event */
+  #onPointer(event) {
+    if (!event.isPrimary) return;
+    const target = /** @type {Element} */ (event.target);
+    if (event.type === "pointerdown" && event.button === 0 && !target.closest("select")) {
+      this.#releasedAt = Infinity;
+      const surface = target.closest(SURFACES);
+      this.#stroke = surface ? { surface, events: [] } : undefined;
+      surface?.setPointerCapture(event.pointerId);
+    }
+    const stroke = this.#stroke;
+    stroke?.events.push(event);
+    if (event.type === "pointerdown" || event.buttons > 0 || this.#releasedAt !== Infinity) return;
+    this.#releasedAt = performance.now();
+    this.#stroke = undefined;
+    if (!stroke || event.type !== "pointerup") return;
+    this.#markPoint(event);
+    this.#add(stroke.surface, (control) => {
+      for (const original of stroke.events) control.dispatchEvent(new PointerEvent(original.type, original));
+      control.dispatchEvent(new PointerEvent("click", event));
+    });
+  }
+
+  /** @param {PointerEvent} event */
+  #markPoint({ clientX, clientY }) {
+    const mark = Object.assign(document.createElement("div"), { className: "pressed-early press-mark" });
+    Object.assign(mark.style, { left: `${clientX}px`, top: `${clientY}px` });
+    this.#root.append(mark);
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    const isTyping = /** @type {Element} */ (event.target).matches("input, select, #loading *");
+    const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
+    if (!this.#root.isConnected || isTyping || hasModifier || !SHORTCUT.test(event.key)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const field = this.#root.querySelector("input");
+    if (event.key === "/" && field?.offsetParent) return field.focus();
+    if (event.repeat) return;
+    this.#presses.push({ name: "", repeat: (app) => app.dispatchEvent(new KeyboardEvent("keydown", event)) });
+    this.#onPress(true);
+  }
+}
+
+/**
+ * Identifies a control in both pages. Labels come last, because some change as the run goes on.
+ *
+ * @param {Element} control
+ */
+function nameOf(control) {
+  const ids = ["data-act", "data-menu", "aria-keyshortcuts", "aria-label"].map((name) => control.getAttribute(name));
+  return `${control.tagName} ${ids.find(Boolean) ?? control.textContent}`;
+}

@@ -1,0 +1,156 @@
+// The recorded opening plays until the simulator takes over, without a visible change and without losing a press.
+import { PlayPage } from "./pages/play.mjs";
+import { ShareDialog } from "./pages/share.mjs";
+import { LoadingScreen, Opening } from "./pages/start.mjs";
+import { appStarted, presetOpenPanels } from "./support/app.mjs";
+import { holdDownloads } from "./support/network.mjs";
+import { finger, mouse, offset } from "./support/pointers.mjs";
+import { VIEWPORTS } from "./support/screens.mjs";
+import { expect, test } from "./support/test.mjs";
+
+const PHONE = { viewport: VIEWPORTS.phone, hasTouch: true };
+
+/** Opens `url` without the first module, and returns the function that lets the simulator start. */
+async function openEarly(page, url = "./") {
+  const held = await holdDownloads(page, /_bg\.wasm$/);
+  await page.goto(url, { waitUntil: "commit" });
+  return () => {
+    held.release();
+    return appStarted(page);
+  };
+}
+
+/** The text and the place of everything that is visible in `selector`, apart from the timeline's canvas. */
+function describePage(selector) {
+  const elements = [...document.querySelectorAll(`${selector} :is(h1, p, li, a, button, text, circle, path)`)];
+  const isDrawn = (element) =>
+    element.checkVisibility({ visibilityProperty: true }) &&
+    !element.closest(".lanes, .clock, .slow-motion, .st-target, .gone, .st-timer, .st-hit, [role=button]");
+  const describe = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return { name: `${element.tagName} ${element.textContent}`, box: [x, y, width, height] };
+  };
+  return elements.filter(isDrawn).map(describe);
+}
+
+async function centerOf(locator) {
+  const { x, y, width, height } = await locator.boundingBox();
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+for (const [name, options, url, title] of [
+  ["a laptop", {}, "./", /^N1 is asking/],
+  ["a large screen", { viewport: { width: 1900, height: 990 }, colorScheme: "dark" }, "./de/", /^N1 ist/],
+  ["a phone", PHONE, "./", /^N1 is the leader/],
+  ["a phone in landscape", { ...PHONE, viewport: { width: 700, height: 350 } }, "./de/", /^N1 bittet/],
+  ["a screen with reduced motion", { contextOptions: { reducedMotion: "reduce" } }, "./", /^N1 is the leader/],
+]) {
+  test.describe(`on ${name}`, () => {
+    test.use(options);
+
+    test("the simulator takes over with everything in the same place", async ({ page }) => {
+      const opening = new Opening(page);
+      const start = await openEarly(page, url);
+      await expect(opening.title).toHaveText(title);
+      if (!options.contextOptions) await page.keyboard.press("Space");
+      await page.waitForFunction(() => document.getAnimations().length === 0);
+      const before = await page.evaluate(describePage, "#opening");
+      const time = await opening.time();
+      // Stops the clock, so that the simulator stays at the time of the handover.
+      await page.evaluate(() => {
+        const request = window.requestAnimationFrame;
+        window.requestAnimationFrame = (callback) => request(() => callback(0));
+      });
+      await start();
+      await expect(page.locator("html")).toHaveAttribute("data-at", String(time));
+      const after = await page.evaluate(describePage, ".frame");
+      const isNear = (a, b) => a.name === b.name && a.box.every((value, index) => Math.abs(value - b.box[index]) < 2);
+      const lacking = (list, other) => list.filter((item) => !other.some((it) => isNear(item, it)));
+      // The pause button changes its icon.
+      const isIcon = ({ name, box }) => name === "path " && box[2] < 14 && box[1] > page.viewportSize().height - 60;
+      expect(before.length).toBeGreaterThan(40);
+      expect([...lacking(before, after), ...lacking(after, before)].filter((item) => !isIcon(item))).toEqual([]);
+    });
+  });
+}
+
+test("an early press is marked, and happens once, at the moment that was on screen", async ({ page }) => {
+  const [opening, play] = [new Opening(page), new PlayPage(page)];
+  const start = await openEarly(page);
+  await opening.button("Crash N1").dblclick();
+  await expect(opening.earlyPresses).toHaveText(["Crash N1"]);
+  await expect(new LoadingScreen(page).status).toContainText("as soon as the simulator has loaded");
+  const time = await opening.time();
+  await opening.button("Share").click();
+  expect(await opening.time()).toBe(time);
+  await start();
+  await expect(play.stage.crashedNodes).toHaveCount(1);
+  await expect(new ShareDialog(page).output).toBeVisible();
+});
+
+test("early typing and the focus carry over", async ({ page }) => {
+  const start = await openEarly(page);
+  await expect(new Opening(page).title).toBeVisible();
+  await page.keyboard.type("/fenc");
+  await start();
+  await page.keyboard.type("ing");
+  await expect(page.getByLabel("Search", { exact: true })).toHaveValue("fencing");
+});
+
+test("a drag that begins in the opening and ends after the handover cuts the node off", async ({ page }) => {
+  const [opening, pointer] = [new Opening(page), mouse(page)];
+  const start = await openEarly(page);
+  await expect(opening.title).toBeVisible();
+  const node = await centerOf(opening.nodes.first());
+  await pointer.hold(node, offset(node, -160, 0));
+  const started = start();
+  await expect(new LoadingScreen(page).root).toHaveCount(0);
+  await pointer.release();
+  await started;
+  await expect(new PlayPage(page).stage.sides).toContainText("1 of 5");
+});
+
+test.describe("by touch", () => {
+  test.use({ ...PHONE, viewport: { width: 412, height: 700 } });
+
+  test("an early tap on a node opens its menu", async ({ page }) => {
+    const opening = new Opening(page);
+    const start = await openEarly(page);
+    await expect(opening.title).toBeVisible();
+    await (await finger(page)).tap(await centerOf(opening.nodes.nth(2)));
+    await expect(opening.earlyPresses).toBeVisible();
+    await start();
+    await expect(new PlayPage(page).contextMenu).toHaveAccessibleName(/^Actions for N3/);
+  });
+});
+
+test("following a link in the opening shows the progress bar, and then that page", async ({ page }) => {
+  const opening = new Opening(page);
+  const start = await openEarly(page);
+  await opening.root.getByRole("link", { name: "Learn" }).click();
+  await expect(opening.root).toHaveCount(0);
+  await expect(new LoadingScreen(page).progress).toBeVisible();
+  await start();
+  await expect(page.getByRole("main")).toContainText("Short lessons");
+});
+
+for (const url of ["./#/play/bully", "./?alg=ring", "./#/embed/raft", "./ with open panels"]) {
+  test(`${url} shows a progress bar instead of the default run`, async ({ page, requests }) => {
+    if (url.includes("panels")) await presetOpenPanels(page);
+    const held = await holdDownloads(page, /_bg\.wasm$/);
+    await page.goto(url.split(" ")[0], { waitUntil: "commit" });
+    await expect.poll(() => requests).toContainEqual(expect.stringContaining("common.txt"));
+    await expect(new LoadingScreen(page).progress).toBeVisible();
+    expect(requests.filter((request) => request.includes("/opening/"))).toEqual([]);
+    held.release();
+    await appStarted(page);
+  });
+}
+
+test("the app starts if the opening fails to load", async ({ page, allowErrors }) => {
+  allowErrors(/ERR_FAILED/);
+  await page.route("**/opening/**", (route) => route.abort());
+  await page.goto("./");
+  await appStarted(page);
+  await new PlayPage(page).expectLeader();
+});
