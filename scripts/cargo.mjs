@@ -7,6 +7,7 @@ import { run } from "./command.mjs";
  * @typedef {object} Build
  * @property {string[]} args The arguments of a Cargo subcommand.
  * @property {NodeJS.ProcessEnv} [env] Overrides the environment. `undefined` removes a variable.
+ * @property {boolean} [yieldsCpu] Lowers the build's priority.
  */
 
 /**
@@ -76,7 +77,7 @@ export function separateDirectory(name) {
  *
  * @param {string} target
  * @param {string[]} [extraFlags] For rustc. They may contain spaces.
- * @returns {Required<Build>}
+ * @returns {Required<Pick<Build, "args" | "env">>}
  */
 export function wasmTarget(target, extraFlags = []) {
   const flags = [...userFlags().filter((flag) => !NATIVE_FLAG.test(flag)), ...extraFlags];
@@ -101,8 +102,8 @@ function userFlags() {
  * @param {Build} build
  * @returns {Promise<Artifacts>}
  */
-export async function cargoBuild(description, { args, env }) {
-  return parseArtifacts(await run(description, ["cargo", ...BUILD, ...args], { env }));
+export async function cargoBuild(description, { args, ...options }) {
+  return parseArtifacts(await run(description, ["cargo", ...BUILD, ...args], options));
 }
 
 /**

@@ -1,6 +1,7 @@
 // Runs the commands of a build without blocking the development server.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { constants, getPriority, setPriority } from "node:os";
 
 /** @type {Set<import("node:child_process").ChildProcess>} */
 const running = new Set();
@@ -9,12 +10,13 @@ process.once("exit", () => running.forEach((child) => child.kill()));
 /**
  * @param {string} description What the command does, for the error message.
  * @param {string[]} command
- * @param {{ env?: NodeJS.ProcessEnv, signal?: AbortSignal }} [options] After an abort, the promise resolves once
- *   the process has ended.
+ * @param {{ env?: NodeJS.ProcessEnv, signal?: AbortSignal, yieldsCpu?: boolean }} [options] After an abort, the
+ *   promise resolves once the process has ended. `yieldsCpu` lets it use mostly the cores that other work leaves idle.
  * @returns {Promise<string>} The standard output.
  */
-export async function run(description, [program, ...args], { env, signal } = {}) {
+export async function run(description, [program, ...args], { env, signal, yieldsCpu } = {}) {
   const child = spawn(program, args, { stdio: ["ignore", "pipe", "inherit"], env: { ...process.env, ...env } });
+  if (yieldsCpu && child.pid) setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
   running.add(child);
   signal?.addEventListener("abort", () => child.kill());
   let output = "";

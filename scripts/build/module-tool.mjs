@@ -25,6 +25,8 @@ function toolBuild() {
   return {
     args: ["--quiet", "--manifest-path", join(ROOT, "scripts/.wasm-tool/Cargo.toml"), ...features],
     env: separateDirectory("module-tool"),
+    // The app's last crates compile on one core, which leaves time for the tool.
+    yieldsCpu: true,
   };
 }
 

@@ -123,7 +123,7 @@ impl Rect {
         self.y + self.h
     }
 
-    pub(crate) fn center(self) -> Point {
+    pub fn center(self) -> Point {
         Point::new(self.x + self.w / 2.0, self.y + self.h / 2.0)
     }
 

@@ -36,7 +36,7 @@ use conclave_engine::playback::{CaptionTrack, Recording, last_action_time};
 use conclave_engine::scenarios::StageLayer;
 use conclave_engine::sim::{END_OF_TIME, MILLISECOND, Micros, SECOND};
 use conclave_formats::replay::{ReplayError, player_at};
-use schedule::{FRAME_TIME, Schedule};
+use schedule::Schedule;
 use tempo::Tempo;
 use time_map::TimeMap;
 
