@@ -19,7 +19,7 @@ const FRAMES = 30_000 / FRAME_MS;
 /** The picture is recorded at every combination. The steps are at or just below the stages of common screens. */
 const SIZES = {
   phone: { widths: [316, 360, 390, 540], heights: [176, 204, 224, 250, 272, 295, 325, 350, 400, 450] },
-  laptop: { widths: [440, 530, 600, 740, 840, 1000], heights: [320, 370, 420, 445, 500, 555, 640] },
+  laptop: { widths: [440, 530, 600, 740, 840, 1000], heights: [320, 370, 420, 445, 480, 520, 555, 605, 640] },
 };
 
 /** @typedef {{ layout: string, pointer: string, motion: string }} Device */

@@ -2,7 +2,7 @@
 import { PlayPage } from "./pages/play.mjs";
 import { ShareDialog } from "./pages/share.mjs";
 import { LoadingScreen, Opening } from "./pages/start.mjs";
-import { appStarted, presetOpenPanels } from "./support/app.mjs";
+import { appStarted, presetOpenPanels, waitInPage } from "./support/app.mjs";
 import { holdDownloads } from "./support/network.mjs";
 import { finger, mouse, offset } from "./support/pointers.mjs";
 import { VIEWPORTS } from "./support/screens.mjs";
@@ -38,38 +38,46 @@ async function centerOf(locator) {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-for (const [name, options, url, title] of [
-  ["a laptop", {}, "./", /^N1 is asking/],
-  ["a large screen", { viewport: { width: 1900, height: 990 }, colorScheme: "dark" }, "./de/", /^N1 ist/],
-  ["a phone", PHONE, "./", /^N1 is the leader/],
-  ["a phone in landscape", { ...PHONE, viewport: { width: 700, height: 350 } }, "./de/", /^N1 bittet/],
-  ["a screen with reduced motion", { contextOptions: { reducedMotion: "reduce" } }, "./", /^N1 is the leader/],
+/** Makes each frame last 50 ms, and stops the clock once the opening has played for `limitMs`. */
+function playUpTo(limitMs) {
+  const request = window.requestAnimationFrame;
+  let time = 0;
+  const tick = () => {
+    if (document.querySelector("#opening:not(.waiting)")) time = Math.min(time + 50, limitMs);
+    window.hasStopped = time === limitMs;
+    request(tick);
+  };
+  tick();
+  window.requestAnimationFrame = (callback) => request(() => callback(time));
+}
+
+for (const [name, options, url, limitMs, title] of [
+  ["a laptop", {}, "./", 3000, /^N1 is asking/],
+  ["a large screen", { viewport: { width: 1900, height: 990 }, colorScheme: "dark" }, "./de/", 8000, /^N1 .*Leader/],
+  ["a phone", PHONE, "./", 8000, /^N1 is the leader/],
+  ["a phone in landscape", { ...PHONE, viewport: { width: 700, height: 350 } }, "./de/", 4300, /^N1 bittet/],
+  ["a screen with reduced motion", { contextOptions: { reducedMotion: "reduce" } }, "./", 500, /^N1 is the leader/],
 ]) {
   test.describe(`on ${name}`, () => {
     test.use(options);
 
     test("the simulator takes over with everything in the same place", async ({ page }) => {
       const opening = new Opening(page);
+      await page.addInitScript(playUpTo, limitMs);
       const start = await openEarly(page, url);
+      await page.waitForFunction(() => window.hasStopped);
+      await waitInPage(page);
       await expect(opening.title).toHaveText(title);
-      if (!options.contextOptions) await page.keyboard.press("Space");
       await page.waitForFunction(() => document.getAnimations().length === 0);
       const before = await page.evaluate(describePage, "#opening");
       const time = await opening.time();
-      // Stops the clock, so that the simulator stays at the time of the handover.
-      await page.evaluate(() => {
-        const request = window.requestAnimationFrame;
-        window.requestAnimationFrame = (callback) => request(() => callback(0));
-      });
       await start();
       await expect(page.locator("html")).toHaveAttribute("data-at", String(time));
       const after = await page.evaluate(describePage, ".frame");
       const isNear = (a, b) => a.name === b.name && a.box.every((value, index) => Math.abs(value - b.box[index]) < 2);
       const lacking = (list, other) => list.filter((item) => !other.some((it) => isNear(item, it)));
-      // The pause button changes its icon.
-      const isIcon = ({ name, box }) => name === "path " && box[2] < 14 && box[1] > page.viewportSize().height - 60;
       expect(before.length).toBeGreaterThan(40);
-      expect([...lacking(before, after), ...lacking(after, before)].filter((item) => !isIcon(item))).toEqual([]);
+      expect([...lacking(before, after), ...lacking(after, before)]).toEqual([]);
     });
   });
 }

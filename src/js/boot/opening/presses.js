@@ -124,17 +124,24 @@ export class EarlyPresses {
     this.#releasedAt = performance.now();
     this.#stroke = undefined;
     if (!stroke || event.type !== "pointerup") return;
-    this.#markPoint(event);
+    this.#markPoint(stroke.events[0]);
     this.#add(stroke.surface, (control) => {
       for (const original of stroke.events) control.dispatchEvent(new PointerEvent(original.type, original));
       control.dispatchEvent(new PointerEvent("click", event));
     });
   }
 
-  /** @param {PointerEvent} event */
-  #markPoint({ clientX, clientY }) {
+  /**
+   * Draws a ring around the node at the pointer, or else around the pointer.
+   *
+   * @param {PointerEvent} event
+   */
+  #markPoint({ x, y }) {
+    const body = document.elementsFromPoint(x, y).find((element) => element.matches(".st-part-body *"));
+    const box = body?.closest(".st-part-body")?.getBoundingClientRect() ?? new DOMRect(x, y);
     const mark = Object.assign(document.createElement("div"), { className: "pressed-early press-mark" });
-    Object.assign(mark.style, { left: `${clientX}px`, top: `${clientY}px` });
+    const [left, top, width] = [box.x + box.width / 2, box.y + box.height / 2, box.width].map((px) => `${px}px`);
+    Object.assign(mark.style, { left, top, width });
     this.#root.append(mark);
   }
 
