@@ -157,7 +157,11 @@ files-more-errors =
        *[other] Es gibt { $count } weitere Probleme.
     }
 notice-actions-left = Dieser neue Lauf beginnt ohne deine Aktionen. Mit Zurück im Browser kommst du wieder zu ihnen.
-files-source-left = Diese Einstellung startet einen neuen Lauf ohne deine Szenariodatei. Mit Zurück im Browser kommst du wieder zur Datei.
+files-source-left =
+    { $actions ->
+        [0] Dieser neue Lauf beginnt ohne deine Szenariodatei. Mit Zurück im Browser kommst du wieder zu ihr.
+       *[other] Dieser neue Lauf beginnt ohne deine Szenariodatei und deine Aktionen. Mit Zurück im Browser kommst du wieder zu ihnen.
+    }
 files-dismiss = Schließen
 
 ## Runs in this session

@@ -167,7 +167,11 @@ files-more-errors =
        *[other] There are { $count } more problems.
     }
 notice-actions-left = This new run starts without your actions. The browser's Back button returns to them.
-files-source-left = This setup starts a new run without your scenario file. The browser's Back button returns to the file.
+files-source-left =
+    { $actions ->
+        [0] This new run starts without your scenario file. The browser's Back button returns to it.
+       *[other] This new run starts without your scenario file and your actions. The browser's Back button returns to them.
+    }
 files-dismiss = Dismiss
 
 ## Runs in this session

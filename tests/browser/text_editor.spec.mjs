@@ -183,3 +183,20 @@ test("another tab can restore an applied text, and a draft says when its run has
   await other.earlierDraft.click();
   await expect(other.field).toHaveValue(text);
 });
+
+test("editing the URL keeps an applied file, or says that the new run is without it", async ({ page }) => {
+  const [play, editor] = [new PlayPage(page), new TextEditor(page)];
+  await editor.open();
+  await editor.field.fill("# My notes\nalgorithm: raft\nnodes: 5\nseed: 4\n");
+  await editor.apply.click();
+  await expect(editor.status).toContainText("Changes applied");
+  await editor.close();
+  await expect(page).toHaveURL(/seed=4/);
+  await page.goto("./#/play/raft?n=3&seed=5&t=1s");
+  await expect(play.stage.nodes).toHaveCount(3);
+  await editor.open();
+  await expect(editor.field).toHaveValue(/^# My notes\nalgorithm: raft\nnodes: 3\nseed: 5\n/);
+  await editor.close();
+  await page.goto("./#/play/zab?t=1s");
+  await expect(play.notice).toContainText("without your scenario file");
+});

@@ -33,7 +33,7 @@ impl SceneHistory {
     }
 
     pub fn remove(&mut self, list: &mut Scenes, index: usize) {
-        let scene = encode(vec![list.scenes.remove(index)]);
+        let scene = Scenes { title: String::new(), scenes: vec![list.scenes.remove(index)] }.to_url_payload();
         self.0.push(Change::Removed { index, scene });
     }
 
@@ -46,15 +46,14 @@ impl SceneHistory {
         if list.scenes.len() + count > MAX_SCENES {
             return Err(MergeError::TooMany);
         }
-        if list.title.is_empty() {
-            list.title = imported.title;
-        }
+        let title = if list.title.is_empty() { imported.title } else { String::new() };
+        list.title += &title;
         list.scenes.extend_from_slice(&imported.scenes);
-        self.0.push(Change::Imported { count, scenes: encode(imported.scenes) });
+        self.0.push(Change::Imported { count, scenes: Scenes { title, scenes: imported.scenes }.to_url_payload() });
         Ok(())
     }
 
-    /// Takes back the latest change. An imported scene stays if it has been edited.
+    /// Takes back the latest change. An imported scene or title stays if it has been edited.
     ///
     /// # Errors
     /// The list has no room for the removed scene.
@@ -63,9 +62,15 @@ impl SceneHistory {
             Some(Change::Removed { .. }) if list.scenes.len() >= MAX_SCENES => return Err(MergeError::TooMany),
             Some(Change::Removed { index, scene }) => {
                 let index = list.scenes.len().min(*index);
-                list.scenes.splice(index..index, decode(scene));
+                list.scenes.splice(index..index, decode(scene).scenes);
             }
-            Some(Change::Imported { scenes, .. }) => decode(scenes).iter().for_each(|scene| remove_last(list, scene)),
+            Some(Change::Imported { scenes, .. }) => {
+                let imported = decode(scenes);
+                imported.scenes.iter().for_each(|scene| remove_last(list, scene));
+                if list.title == imported.title {
+                    list.title.clear();
+                }
+            }
             None => {}
         }
         self.0.pop();
@@ -79,10 +84,6 @@ fn remove_last(list: &mut Scenes, scene: &Scene) {
     }
 }
 
-fn encode(scenes: Vec<Scene>) -> String {
-    Scenes { title: String::new(), scenes }.to_url_payload()
-}
-
-fn decode(payload: &str) -> Vec<Scene> {
-    parse_url_payload(payload).unwrap_or_default().scenes
+fn decode(payload: &str) -> Scenes {
+    parse_url_payload(payload).unwrap_or_default()
 }

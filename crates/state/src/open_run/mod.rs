@@ -222,9 +222,9 @@ impl OpenRun {
     }
 
     fn replace_run(&mut self, player: Player, setup: Setup) {
+        self.keep_source_for(&setup.scenario);
         self.player = player;
         self.step_mode.is_on |= self.is_at_steps();
-        self.keep_source_for(&setup.scenario);
         self.setup = setup;
         self.generation += 1;
         self.is_own_run = true;

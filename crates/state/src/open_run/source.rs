@@ -17,15 +17,15 @@ impl OpenRun {
         Ok(has_arrived)
     }
 
-    /// Forgets the file before a URL's run opens, unless that has the same scenario, as when only its time was edited.
-    pub fn close_file_for(&mut self, next: &Scenario) {
+    /// Forgets the file before a link's run opens, unless that has the same scenario, as when only its time was edited.
+    pub(super) fn close_file_for(&mut self, next: &Scenario) {
         self.source.take_if(|_| self.setup.scenario != *next);
     }
 
     /// Drops the file, and says so, unless the next run's scenario is a variant of it.
     pub(super) fn keep_source_for(&mut self, next: &Scenario) {
         if self.source.take_if(|source| !keeps_story(source, &self.setup.scenario, next)).is_some() {
-            self.show_notice(t!("files-source-left").into());
+            self.show_notice(t!("files-source-left", actions = self.action_count()));
         }
     }
 

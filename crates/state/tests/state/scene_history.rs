@@ -28,6 +28,18 @@ fn undo_survives_a_reload_and_keeps_later_edits() {
 }
 
 #[test]
+fn undoing_an_import_takes_back_only_the_title_that_it_set() {
+    for own_title in ["", "Mine", "Imported"] {
+        let mut list = Scenes { title: own_title.into(), ..scenes(&["a"]) };
+        let mut history = SceneHistory::default();
+        history.import(&mut list, Scenes { title: "Imported".into(), ..scenes(&["b"]) }).unwrap();
+        assert_eq!(list.title, if own_title.is_empty() { "Imported" } else { own_title });
+        history.undo(&mut list).unwrap();
+        assert_eq!(list.title, own_title);
+    }
+}
+
+#[test]
 fn a_removed_scene_waits_until_the_list_has_room() {
     let mut list = scenes(&["a"]);
     let mut history = SceneHistory::default();

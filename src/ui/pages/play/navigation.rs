@@ -50,7 +50,6 @@ fn open_current_url(session: Session, alerts: Alerts, reopen: Callback<()>) {
     }
     history::claim_entry();
     if let RunSpec::New(setup) = run {
-        session.change(|run| run.close_file_for(&setup.scenario));
         session.start_run(setup.clone());
     }
     alerts.page.set(apply_route(session, &route));

@@ -409,3 +409,16 @@ fn a_link_to_another_moment_of_the_same_scenario_keeps_the_file() {
     run.open_link(&raft().link(), 0, None).unwrap();
     assert!(run.source().is_none());
 }
+
+#[test]
+fn another_algorithm_says_that_it_leaves_the_file_and_any_actions() {
+    let zab = Setup::default_for(conclave_engine::scenarios::algorithm_registry::Algorithm::by_id("zab").unwrap());
+    let mut run = opened(STORY);
+    run.change_setup(zab.clone());
+    assert_told(&mut run, "without your scenario file.");
+
+    let mut run = opened(STORY);
+    run.apply_action(crash(1));
+    run.change_setup(zab);
+    assert_told(&mut run, "without your scenario file and your actions.");
+}
