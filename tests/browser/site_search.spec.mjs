@@ -19,7 +19,7 @@ for (const [language, folder] of Object.entries({ en: "", de: "de" })) {
     const lessons = index.passages.filter(({ kind }) => kind === "lesson").map(({ heading, text }) => heading + text);
     expect(lessons.filter((text) => text.includes("{"))).toEqual([]);
     expect(lessons.filter((text) => /N\d/.test(text)).length).toBeGreaterThan(100);
-    const search = createSearch(index);
+    const search = await createSearch(index);
     for (const { check } of QUESTION_SETS.filter((set) => set.language === language)) {
       const { misses, allowedMisses } = check(search);
       expect(misses.length, misses.join("\n")).toBeLessThanOrEqual(allowedMisses);

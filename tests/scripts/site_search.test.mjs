@@ -15,7 +15,8 @@ const withoutPlaceholders = ({ steps }) => JSON.parse(JSON.stringify(steps).repl
 const files = {};
 for (const tag of languages())
   files[tag] = JSON.parse(JSON.stringify(await buildSearchIndex(tag, withoutPlaceholders)));
-const answers = Object.fromEntries(languages().map((tag) => [tag, createSearch(files[tag])]));
+const answers = {};
+for (const tag of languages()) answers[tag] = await createSearch(files[tag]);
 const searches = Object.fromEntries(languages().map((tag) => [tag, (query) => answers[tag](query).results]));
 const plain = (marked) => marked.map(([piece]) => piece).join("");
 const marks = (marked) => marked.filter(([, isMatch]) => isMatch).map(([piece]) => piece);
@@ -91,15 +92,23 @@ test("a follow-up and a teacher's question link to their own question, and a les
   assert.ok(searches.en("herd effect").some(({ url }) => url === `#/learn/znode-queue/${step}`));
 });
 
-test("an offline file shows the whole passage in place of a link to a page that it lacks", () => {
-  const [fromPlay, fromLearn] = ["#/play/raft", "#/learn"].map(
-    (start) => createSearch(files.en, start)("split vote").results,
-  );
+test("an offline file shows the whole passage in place of a link to a page that it lacks", async () => {
+  const fromPlay = (await createSearch(files.en, "#/play/raft"))("split vote").results;
+  const fromLearn = (await createSearch(files.en, "#/learn"))("split vote").results;
   const linked = (results) => [...new Set(results.map(({ url }) => url?.split("/")[1] ?? "none"))].sort();
   assert.deepEqual(linked(fromPlay), ["none", "play"]);
   assert.deepEqual(linked(fromLearn), ["learn", "none", "play"]);
   const answer = fromPlay.find(({ kind }) => kind === "question");
   assert.ok(plain(answer.excerpt).length > 700);
+});
+
+test("indexing lets other tasks run", async (context) => {
+  let now = 0;
+  context.mock.method(performance, "now", () => (now += 1));
+  let tasks = 0;
+  const timer = setInterval(() => (tasks += 1));
+  await createSearch(files.en).finally(() => clearInterval(timer));
+  assert.ok(tasks > files.en.passages.length / 100, `${tasks} tasks ran`);
 });
 
 test("a query without a known word has no results", () => {

@@ -56,12 +56,22 @@ export class Analyzer {
    * @returns {Set<string>} Its words and pairs of neighboring words. Stop words count, since "why" and "how" ask different things.
    */
   wording(text) {
-    const words = (text.match(WORD) ?? []).map((word) => this.term(word) || word.toLowerCase());
+    const words = this.words(text).map((word) => this.term(word) || word.toLowerCase());
     return new Set([...words, ...words.slice(1).map((word, index) => `${words[index]} ${word}`)]);
+  }
+
+  /**
+   * @param {string} text
+   * @returns {string[]}
+   */
+  words(text) {
+    return text.match(WORD) ?? [];
   }
 
   /** @param {string} text */
   terms(text) {
-    return this.tokens(text).map(({ term }) => term);
+    return this.words(text)
+      .map((word) => this.term(word))
+      .filter(Boolean);
   }
 }

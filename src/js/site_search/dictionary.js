@@ -5,11 +5,12 @@ const BITS_PER_TERM = 10;
 const HASH_COUNT = 7;
 
 export class Dictionary {
+  /** One character for each byte. */
   #bytes;
 
   /** @param {string} encoded The result of `encode`. */
   constructor(encoded) {
-    this.#bytes = Uint8Array.from(atob(encoded), (character) => character.charCodeAt(0));
+    this.#bytes = atob(encoded);
   }
 
   /**
@@ -26,7 +27,7 @@ export class Dictionary {
 
   /** @param {string} term */
   has(term) {
-    return bitsOf(term, this.#bytes.length * 8).every((bit) => this.#bytes[bit >> 3] & (1 << (bit & 7)));
+    return bitsOf(term, this.#bytes.length * 8).every((bit) => this.#bytes.charCodeAt(bit >> 3) & (1 << (bit & 7)));
   }
 }
 

@@ -63,6 +63,8 @@ const MIN_GOOD_SCORE = 0.62;
 const MIN_SCORE = 0.3;
 const MAX_RESULTS = 12;
 const MAX_WEAK_RESULTS = 3;
+const INDEXING_SLICE_MS = 40;
+const WARM_UP_QUERY = "leader";
 
 export class Ranker {
   /** @type {Map<string, number>} How many passages have each term. */
@@ -76,7 +78,10 @@ export class Ranker {
   #vocabulary;
   #weakTerms;
 
-  /** @param {IndexFile} file */
+  /**
+   * @private
+   * @param {IndexFile} file
+   */
   constructor({ language, passages, dictionary }) {
     const { synonyms, weakWords } = languageRules(language);
     this.analyzer = new Analyzer(language);
@@ -85,20 +90,32 @@ export class Ranker {
     this.#synonyms = synonyms.map((list) => list.split(",").map((phrase) => this.analyzer.terms(phrase)));
     const systems = passages.filter(({ kind, aliases }) => kind === "system" && aliases);
     this.#systemNames = new Set(systems.map(({ heading }) => this.analyzer.terms(heading)[0]));
-    passages.forEach((passage, id) => this.#add(passage, id));
-    const texts = passages.flatMap(({ page, heading, text, unquoted = "", aliases = [] }) => [
-      page,
-      heading,
-      text,
-      unquoted,
-      ...aliases,
-    ]);
-    this.#vocabulary = new Vocabulary(
-      [...texts, ...synonyms, weakWords],
-      new Dictionary(dictionary),
-      this.analyzer,
-      language,
-    );
+    this.#vocabulary = new Vocabulary(new Dictionary(dictionary), this.analyzer, language);
+  }
+
+  /**
+   * Indexes the passages. That takes about a second on a slow phone, so it pauses to let the browser handle input.
+   *
+   * @param {IndexFile} file
+   */
+  static async create(file) {
+    await nextTask();
+    const ranker = new Ranker(file);
+    let pauseAt = 0;
+    for (const [id, passage] of file.passages.entries()) {
+      if (performance.now() >= pauseAt) {
+        await nextTask();
+        pauseAt = performance.now() + INDEXING_SLICE_MS;
+      }
+      ranker.#add(passage, id);
+    }
+    const { synonyms, weakWords } = languageRules(file.language);
+    ranker.#vocabulary.add([...synonyms, weakWords]);
+    // The first query is the slowest, because the browser has yet to compile the code. It gets a task of its own.
+    await nextTask();
+    ranker.rank(WARM_UP_QUERY);
+    await nextTask();
+    return ranker;
   }
 
   /**
@@ -131,7 +148,10 @@ export class Ranker {
     const isFoundTerm = words.length === 1 && unknown.length === 0 && hits.length > 0;
     const isGood = isFoundTerm || hits[0]?.score >= MIN_GOOD_SCORE;
     const isWeak = missing.length > 0 || (total > 0 && !isGood);
-    return { hits: hits.slice(0, isWeak ? MAX_WEAK_RESULTS : MAX_RESULTS), missing, corrected, isWeak };
+    const best = hits
+      .slice(0, isWeak ? MAX_WEAK_RESULTS : MAX_RESULTS)
+      .map(({ id, found, ...hit }) => ({ ...hit, terms: matchesIn(this.#analyzed[id].all, found).terms }));
+    return { hits: best, missing, corrected, isWeak };
   }
 
   /**
@@ -148,6 +168,7 @@ export class Ranker {
     };
     const all = Object.values(fields).join(" ");
     this.#index.add({ id, ...fields });
+    this.#vocabulary.add([page, heading, text, unquoted, ...aliases]);
     this.#analyzed.push({
       headings,
       all,
@@ -193,11 +214,11 @@ export class Ranker {
   /**
    * @param {number} id
    * @param {Query} query
-   * @returns {Hit}
+   * @returns {Omit<Hit, "terms"> & { id: number, found: Word[] }} With the words of the query that the passage has.
    */
   #score(id, { words, name, total, wording, title }) {
     const passage = this.#passages[id];
-    const { headings, all, wordings, titles } = this.#analyzed[id];
+    const { headings, wordings, titles } = this.#analyzed[id];
     const found = words.filter(({ strengths }) => strengths.has(id));
     const coverage = sum(found.map(({ importance, strengths }) => importance * Number(strengths.get(id)))) / total;
     const weigh = (/** @type {string[]} */ terms) => sum(terms.map((term) => this.#importance(term)));
@@ -214,7 +235,7 @@ export class Ranker {
     if (name && !found.includes(name)) weight *= WITHOUT_NAME_WEIGHT;
     const exact = titles.indexOf(title);
     const score = weight * (coverage + headingFit) + (exact < 0 ? 0 : EXACT_BONUS[exact === 0 ? "title" : "alias"]);
-    return { passage, score, terms: matchesIn(all, found).terms, headingFit };
+    return { id, passage, score, found, headingFit };
   }
 }
 
@@ -243,6 +264,8 @@ const diceSimilarity = (a, b) => (2 * [...a].filter((item) => b.has(item)).lengt
 
 /** @param {string} text */
 const bare = (text) => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+
+const nextTask = () => new Promise((resolve) => setTimeout(resolve));
 
 /** @param {number[]} numbers */
 const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);

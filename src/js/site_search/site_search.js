@@ -14,16 +14,16 @@ import { showSuggestions } from "./suggestions.js";
  * @property {string[]} corrected The words that were searched for in place of typos.
  */
 
-/** @type {{ search: (query: string) => Answer, labels: IndexFile["labels"] } | undefined} */
-let loaded;
+/** @type {ReturnType<typeof download> | undefined} */
+let loading;
 
 /**
  * @param {IndexFile} file
  * @param {string} [offlineStart] The URL fragment that an offline file opens on, if this is one.
- * @returns {(query: string) => Answer}
+ * @returns {Promise<(query: string) => Answer>}
  */
-export function createSearch(file, offlineStart) {
-  const ranker = new Ranker(file);
+export async function createSearch(file, offlineStart) {
+  const ranker = await Ranker.create(file);
   // An offline file has no static pages, Lab or log analyzer, and has Learn only if it opens there (assets/offline.js).
   const isInFile = (/** @type {string} */ url) =>
     url.startsWith("#/learn") ? Boolean(offlineStart?.startsWith("#/learn")) : /^#\/(play|compare)/.test(url);
@@ -36,7 +36,7 @@ export function createSearch(file, offlineStart) {
 
 /** @returns {Promise<(query: string) => string>} The search, which returns its answer as JSON. */
 export async function load() {
-  const { search } = await download("");
+  const { search } = await downloadOnce("");
   return (query) => JSON.stringify(search(query));
 }
 
@@ -45,24 +45,32 @@ export async function load() {
  * @param {string} [root] The URL of the app, if this is a static page.
  */
 export async function suggest(field, root = "") {
-  const { search, labels } = await download(root);
+  const { search, labels } = await downloadOnce(root);
   if (field.isConnected) showSuggestions(field, search, labels, root);
 }
 
 /** @param {string} root */
+function downloadOnce(root) {
+  loading ??= download(root).catch((error) => {
+    loading = undefined;
+    throw error;
+  });
+  return loading;
+}
+
+/** @param {string} root */
 async function download(root) {
-  if (loaded) return loaded;
   const response = await fetch(`${root}search-index.json`);
   if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
   /** @type {IndexFile} */
   const file = await response.json();
   const offlineStart = document.querySelector("meta[name=offline-start]")?.getAttribute("content") ?? undefined;
-  const searchIndex = createSearch(file, offlineStart);
+  const searchIndex = await createSearch(file, offlineStart);
   const search = (/** @type {string} */ query) => {
     const answer = searchIndex(query);
     for (const result of answer.results) if (result.control) result.url = playUrl();
     return answer;
   };
   document.addEventListener("click", followControlLink);
-  return (loaded = { search, labels: file.labels });
+  return { search, labels: file.labels };
 }

@@ -8,8 +8,10 @@ const MIN_COMPOUND_PART = 4;
 const MIN_COMPOUND_ENDING = 6;
 
 export class Vocabulary {
-  /** @type {SearchableMap<number>} How often each word occurs. */
-  #counts = new SearchableMap();
+  /** @type {Map<string, number>} How often each word occurs. */
+  #counts = new Map();
+  /** @type {SearchableMap<boolean>} The same words, for completions and typos. */
+  #words = new SearchableMap();
   /** @type {SearchableMap<boolean>} Stop words and everyday words. */
   #fillers = new SearchableMap();
   #otherSystems = new Set(OTHER_SYSTEMS.split(/\s+/));
@@ -18,29 +20,39 @@ export class Vocabulary {
   #everydayTerms;
   #rules;
   /** Every term in the order of the texts, each between spaces. */
-  #sequence;
-  #terms;
+  #sequence = " ";
+  /** @type {Set<string>} */
+  #terms = new Set();
 
   /**
-   * @param {string[]} texts
    * @param {import("./dictionary.js").Dictionary} dictionary
    * @param {import("./analyzer.js").Analyzer} analyzer
    * @param {string} language
    */
-  constructor(texts, dictionary, analyzer, language) {
+  constructor(dictionary, analyzer, language) {
     this.#dictionary = dictionary;
     this.#analyzer = analyzer;
     this.#rules = languageRules(language);
-    const tokens = analyzer.tokens(texts.join("\n").toLowerCase());
-    const counts = new Map();
-    for (const { word } of tokens) counts.set(word, (counts.get(word) ?? 0) + 1);
-    for (const [word, count] of counts) this.#counts.set(word, count);
-    const terms = tokens.map(({ term }) => term);
-    this.#terms = new Set(terms);
-    this.#sequence = ` ${terms.join(" ")} `;
     const everyday = EVERYDAY_WORDS[language] ?? EVERYDAY_WORDS.en;
     this.#everydayTerms = new Set(analyzer.terms(everyday));
     for (const word of `${this.#rules.stopWords} ${everyday}`.split(/\s+/)) this.#fillers.set(word, true);
+  }
+
+  /** @param {string[]} texts */
+  add(texts) {
+    const terms = [];
+    for (const word of this.#analyzer.words(texts.join("\n").toLowerCase())) {
+      const term = this.#analyzer.term(word);
+      if (!term) continue;
+      const count = this.#counts.get(word) ?? 0;
+      if (count === 0) {
+        this.#words.set(word, true);
+        this.#terms.add(term);
+      }
+      this.#counts.set(word, count + 1);
+      terms.push(term);
+    }
+    if (terms.length > 0) this.#sequence += `${terms.join(" ")} `;
   }
 
   /** @param {string} term */
@@ -58,11 +70,11 @@ export class Vocabulary {
     const byCount = (/** @type {string[]} */ words) =>
       words.sort((a, b) => Number(this.#counts.get(b)) - Number(this.#counts.get(a))).slice(0, MAX_GUESSES);
     if (this.#otherSystems.has(word) || this.isRealWord(word)) return { found: [], isTypo: false };
-    const completions = mayBeUnfinished && word.length >= 3 ? [...this.#counts.atPrefix(word).keys()] : [];
+    const completions = mayBeUnfinished && word.length >= 3 ? [...this.#words.atPrefix(word).keys()] : [];
     // A name such as TiDB or Neo4j is not a typo.
     const isName = /\p{Ll}\p{Lu}+$|\d/u.test(typed);
     if (completions.length > 0 || isName) return { found: byCount(completions), isTypo: false };
-    const found = byCount(similarWords(word, this.#counts));
+    const found = byCount(similarWords(word, this.#words));
     return { found, isTypo: found.length > 0 };
   }
 
