@@ -4,13 +4,9 @@ use crate::output::{print_stderr, sanitize};
 use crate::progress::progress_bar;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, Micros, Simulation};
-use conclave_raster::{Clip, Frame, GifEncoder, PixelSize, RasterError, Rasterizer, choose_span, still_image};
+use conclave_raster::{Alpha, Clip, GifBuilder, PixelSize, RasterError, Rasterizer, choose_span, still_image};
 use conclave_render::export::ExportContext;
-use rayon::prelude::*;
 use std::error::Error;
-
-/// How many frames are drawn in parallel and held in memory before they are compressed.
-const BATCH_SIZE: usize = 16;
 
 pub fn render_png(sim: &dyn Simulation, context: &ExportContext, width: Option<u16>) -> Result<Vec<u8>, RasterError> {
     let rasterizer = Rasterizer::default();
@@ -34,21 +30,17 @@ pub fn render_gif(
             "note: the GIF shows only part of the run (--from {from}ms --to {to}ms); use these options to change it"
         ));
     }
-    let (rasterizer, size) = (Rasterizer::default(), PixelSize::of_frames(context, width));
-    let mut encoder = GifEncoder::new(context, size);
-    let mut frames = clip.frames(context);
+    let rasterizer = Rasterizer::default();
+    let mut gif = GifBuilder::new(clip.frames(context), context, PixelSize::of_frames(context, width));
     let progress = progress_bar(clip.frame_count() as u64, "{pos}/{len} frames");
-    for _ in 0..clip.frame_count().div_ceil(BATCH_SIZE) {
-        let batch: Vec<Frame> = frames.by_ref().take(BATCH_SIZE).collect();
-        let pictures: Result<Vec<_>, _> = batch.par_iter().map(|frame| rasterizer.rgba(&frame.svg, size)).collect();
-        for (frame, rgba) in batch.iter().zip(pictures?) {
-            encoder.add_frame(&rgba, frame.duration);
-            progress.inc(1);
-        }
+    while let Some(atlas) = gif.next_atlas() {
+        progress.set_position(gif.finished_frames() as u64);
+        let rgba = rasterizer.rgba(&atlas.svg, atlas.size)?;
+        gif.add_pixels(atlas, &rgba, Alpha::Premultiplied);
     }
     drop(progress);
     warn_about_missing_characters(&rasterizer);
-    Ok(encoder.finish())
+    Ok(gif.finish())
 }
 
 fn warn_about_missing_characters(rasterizer: &Rasterizer) {

@@ -29,8 +29,8 @@ function decode(page, bytes) {
 }
 
 /**
- * Makes an export wait at each frame, so that it can't finish before the test interrupts it. The exporter loads every
- * frame as an image. `next` lets the waiting frame load, and resolves once the exporter has handled it.
+ * Makes an export wait every few frames, so that it can't finish before the test interrupts it. The exporter loads
+ * them as one image. `next` lets the waiting image load, and resolves once the exporter has handled it.
  */
 function holdFrames(page) {
   return page.evaluateHandle(() => {
@@ -97,7 +97,7 @@ test("a GIF export shows progress and stops when it is canceled or the dialog cl
     await share.saveGif.click();
     await expect.poll(waitingFrames).toBe(1);
     await nextFrame();
-    await expect(share.gifProgress).toHaveJSProperty("value", 1);
+    await expect(share.gifProgress).not.toHaveJSProperty("value", 0);
     expect(await waitingFrames()).toBe(1);
   };
   const expectStopped = async () => {

@@ -1,11 +1,11 @@
-//! The plan for one animation, and its frames as SVG documents.
+//! The plan for one animation, and its frames as SVG markup.
 
 use crate::error::ClipError;
 use crate::svg_source::{raster_context, replace_missing_glyphs};
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{END_OF_TIME, Micros, SECOND};
 use conclave_formats::replay::player_at;
-use conclave_render::export::{ExportContext, FrameOptions, TimeSpan, export_frame};
+use conclave_render::export::{ExportContext, FrameOptions, TimeSpan, render_frame};
 use conclave_render::story::{Cut, Pace, PlannedFrame, Story, event_limit};
 use conclave_text::t;
 
@@ -22,7 +22,8 @@ pub struct Clip {
 
 /// One picture of an animation.
 pub struct Frame {
-    pub svg: String,
+    /// `frame_document` makes an SVG document of it.
+    pub markup: String,
     /// The simulated time that the frame shows.
     pub at: Micros,
     /// The real time for which it is shown.
@@ -75,8 +76,8 @@ impl Clip {
             let shows_messages = pace != Pace::FastForward;
             let progress = played as f64 / total as f64;
             let options = FrameOptions { span: self.span, at, progress, speed_note, shows_messages };
-            let svg = export_frame(player.sim(), &context, options);
-            Frame { svg: replace_missing_glyphs(&svg), at, duration }
+            let markup = render_frame(player.sim(), &context, options);
+            Frame { markup: replace_missing_glyphs(&markup), at, duration }
         })
     }
 }

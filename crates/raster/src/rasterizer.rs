@@ -38,7 +38,7 @@ impl Rasterizer {
         Rasterizer { fallbacks: FallbackFonts::new(load), missing: Mutex::default() }
     }
 
-    /// Draws `svg` scaled to `size`, and returns four bytes per pixel, row by row.
+    /// Draws `svg` scaled to `size`, and returns four bytes per pixel, row by row, with premultiplied alpha.
     ///
     /// # Errors
     /// Fails if the SVG is malformed or the size is zero.

@@ -19,11 +19,11 @@ fn frames(recording: &Recording, clip: &Clip) -> Vec<Frame> {
 }
 
 fn time_showing(frames: &[Frame], text: &str) -> Micros {
-    frames.iter().filter(|frame| frame.svg.contains(text)).map(|frame| frame.duration).sum()
+    frames.iter().filter(|frame| frame.markup.contains(text)).map(|frame| frame.duration).sum()
 }
 
 fn title(frame: &Frame) -> &str {
-    let (_, rest) = frame.svg.split_once("<text class=\"title").expect("a title");
+    let (_, rest) = frame.markup.split_once("<text class=\"title").expect("a title");
     rest.split(['>', '<']).nth(1).expect("its text")
 }
 
@@ -78,12 +78,12 @@ fn elections_are_slowed_and_idle_time_is_skipped() {
     let frames = frames(&run, &clip);
     assert_eq!((frames[0].at, frames[frames.len() - 1].at), (0, 10 * SECOND));
     assert!(frames.is_sorted_by(|a, b| a.at < b.at));
-    assert!(frames.iter().any(|frame| frame.at == 2 * SECOND && frame.svg.contains("crashed")));
+    assert!(frames.iter().any(|frame| frame.at == 2 * SECOND && frame.markup.contains("crashed")));
     for term in ["to lead in term 1", "to lead in term 2"] {
-        assert!(frames.iter().filter(|frame| frame.svg.contains(term)).count() >= 30, "{term}");
+        assert!(frames.iter().filter(|frame| frame.markup.contains(term)).count() >= 30, "{term}");
     }
     let idle: Vec<&Frame> = frames.iter().filter(|frame| frame.at > 4 * SECOND).collect();
-    assert!(idle.len() < 40 && idle.iter().any(|frame| frame.svg.contains("Fast-forward")), "{} frames", idle.len());
+    assert!(idle.len() < 40 && idle.iter().any(|frame| frame.markup.contains("Fast-forward")), "{} frames", idle.len());
 }
 
 #[test]
@@ -147,8 +147,8 @@ fn steps_get_one_frame_each_and_end_the_animation() {
     let frames: Vec<_> = default_clip(&recording).frames(&context(&recording, Theme::Light)).collect();
     assert_eq!(frames.len(), 6, "the start and five steps");
     for (number, frame) in frames.iter().enumerate().skip(1) {
-        assert!(frame.svg.contains(&format!(">Step {number}: ")) && frame.duration >= SECOND, "step {number}");
+        assert!(frame.markup.contains(&format!(">Step {number}: ")) && frame.duration >= SECOND, "step {number}");
     }
-    let candidates = |index: usize| frames[index].svg.matches(">Candidate").count();
+    let candidates = |index: usize| frames[index].markup.matches(">Candidate").count();
     assert!(candidates(0) < candidates(1) && candidates(1) < candidates(2));
 }

@@ -3,7 +3,7 @@
 use super::foreign_text::{fit_labels, render_caption_line};
 use super::image_size::ImageSize;
 use super::stage_area::visible_messages;
-use super::svg_document::ExportContext;
+use super::svg_document::{ExportContext, render_ground};
 use crate::figure::{FIGURE_WIDTH_PX, FigureStage, NARROW_FIGURE_WIDTH_PX};
 use crate::model::{escape_xml, fmt_num};
 use crate::picture::{Boxes, Font, Picture, StageOptions, StageState};
@@ -49,8 +49,7 @@ impl FigureArea {
 
     /// Wraps `body` in an SVG document with a background. `style` is extra CSS.
     pub fn document(&self, context: &ExportContext, description: &str, style: &str, body: &str) -> String {
-        let [width, height] = [self.size.0, self.size.1].map(fmt_num);
-        let markup = format!("<rect class=\"ground\" width=\"{width}\" height=\"{height}\"/>\n{body}");
+        let markup = format!("{}\n{body}", render_ground(self.size));
         bare_document(context, self.size, description, style, &markup)
     }
 

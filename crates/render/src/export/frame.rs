@@ -1,9 +1,11 @@
 //! Draws one frame of a video-like export, such as a GIF: a still image with a clock and a progress bar.
 
+use super::foreign_text::fit_labels;
 use super::stage_area::StageArea;
-use super::svg_document::ExportContext;
+use super::svg_document::{ExportContext, render_footer, render_ground};
 use crate::model::{fmt_num, format_ms, render_text};
 use crate::span::TimeSpan;
+use crate::stylesheet::build_stylesheet;
 use conclave_engine::sim::{Micros, Simulation};
 use conclave_text::messages::captions::time_range;
 
@@ -21,13 +23,13 @@ pub struct FrameOptions<'a> {
     pub shows_messages: bool,
 }
 
-/// The (width, height) in pixels of the frames that `export_frame` draws for `context`.
+/// The (width, height) in pixels of the frames that `render_frame` draws for `context`.
 pub fn frame_size(context: &ExportContext) -> (f64, f64) {
     StageArea::new(context).image_size(context.image_size, context.image_size.clock_height())
 }
 
-/// Renders the cluster's current state and its headline as a standalone SVG document.
-pub fn export_frame(sim: &dyn Simulation, context: &ExportContext, options: FrameOptions) -> String {
+/// Renders the cluster's current state and its headline as markup for `frame_document`.
+pub fn render_frame(sim: &dyn Simulation, context: &ExportContext, options: FrameOptions) -> String {
     let size = context.image_size;
     let (width, height) = frame_size(context);
     let area = StageArea::new(context);
@@ -42,12 +44,26 @@ pub fn export_frame(sim: &dyn Simulation, context: &ExportContext, options: Fram
     };
     let clock = [render_text("bold", area.clock_x(), bottom - 12.0, &format_ms(sim.now())), note].join("\n");
     let body = [
+        render_ground((width, height)),
         area.story(sim, context, options.at),
         area.render_with(sim, context, size.header_height(), options.shows_messages),
         if area.figure.is_some() { String::new() } else { clock },
         bar("whole", width),
         bar("past", width * options.progress),
-    ];
-    let time_label = time_range(options.span.from, options.span.to);
-    area.document(context, (width, height), &time_label, "", "", &body.join("\n"))
+    ]
+    .join("\n");
+    if area.figure.is_some() {
+        return fit_labels(&body);
+    }
+    let title = format!("{}, {}", context.signature(), time_range(options.span.from, options.span.to));
+    body + &render_footer(&context.link, width, height, &title)
+}
+
+/// Wraps the markup of frames in an SVG document of `size` (width, height), with the styles that it needs.
+pub fn frame_document(context: &ExportContext, size: (f64, f64), markup: &str) -> String {
+    let [width, height] = [size.0, size.1].map(fmt_num);
+    let css = build_stylesheet(markup, &context.sheets, context.theme);
+    format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\"><style>{css}</style>{markup}</svg>"
+    )
 }

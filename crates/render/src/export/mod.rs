@@ -33,7 +33,7 @@ pub use episodes::{Episode, SpanKind, Subject, export_first_fitting, latest_span
 pub use figure::export_figure_still;
 pub(crate) use foreign_text::fit_labels;
 pub use foreign_text::{is_right_to_left, label_width};
-pub use frame::{FrameOptions, export_frame, frame_size};
+pub use frame::{FrameOptions, frame_document, frame_size, render_frame};
 pub use image_size::ImageSize;
 pub use keyframes::{AnimationClock, AnimationWriter, Layer};
 pub use mermaid::{MermaidOptions, export_mermaid, format_mermaid};

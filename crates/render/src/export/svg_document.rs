@@ -133,9 +133,9 @@ pub fn render_document_with(
 ) -> String {
     let (width, height) = size;
     let title = format!("{}, {time_label}", info.signature);
-    let footer = render_footer(info, width, height, &title);
+    let footer = render_footer(info.link, width, height, &title);
     let (w, h) = (fmt_num(width), fmt_num(height));
-    let markup = format!("<rect class=\"ground\" width=\"{w}\" height=\"{h}\"/>\n{body}\n{footer}");
+    let markup = format!("{}\n{body}\n{footer}", render_ground(size));
     let css = build_stylesheet(&markup, info.sheets, info.theme);
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage\" viewBox=\"0 0 {w} {h}\" width=\"{w}\" height=\"{h}\" role=\"img\">\n<title>{}</title>\n<desc>{}</desc>\n<metadata>{}</metadata>\n<style>\n{css}{style}\n</style>\n{markup}\n</svg>\n",
@@ -145,8 +145,13 @@ pub fn render_document_with(
     )
 }
 
+/// Draws the background of an image of `size` (width, height).
+pub(super) fn render_ground(size: (f64, f64)) -> String {
+    format!("<rect class=\"ground\" width=\"{}\" height=\"{}\"/>", fmt_num(size.0), fmt_num(size.1))
+}
+
 /// Draws the footer on up to three lines, for phone-sized images.
-fn render_narrow_footer(info: &DocumentInfo, width: f64, height: f64, title: &str) -> String {
+fn render_narrow_footer(link: &str, width: f64, height: f64, title: &str) -> String {
     let top = height - ImageSize::Phone.footer_height();
     let mut svg = format!("<path class=\"rule\" d=\"M0 {}H{}\"/>", fmt_num(top), fmt_num(width));
     let mut y = top + 18.0;
@@ -154,26 +159,26 @@ fn render_narrow_footer(info: &DocumentInfo, width: f64, height: f64, title: &st
         svg.push_str(&render_text("quiet", 16.0, y, &line));
         y += 18.0;
     }
-    if !info.link.is_empty() {
+    if !link.is_empty() {
         let text = render_text("quiet", 16.0, y, t!("picture-open-link"));
-        let _ = write!(svg, "<a href=\"{}\">{text}</a>", escape_xml(info.link));
+        let _ = write!(svg, "<a href=\"{}\">{text}</a>", escape_xml(link));
     }
     svg
 }
 
-fn render_footer(info: &DocumentInfo, width: f64, height: f64, title: &str) -> String {
+pub(super) fn render_footer(link: &str, width: f64, height: f64, title: &str) -> String {
     if width <= ImageSize::Phone.width() {
-        return render_narrow_footer(info, width, height, title);
+        return render_narrow_footer(link, width, height, title);
     }
     let y = height - 12.0;
     let mut svg = format!("<path class=\"rule\" d=\"M0 {}H{}\"/>", fmt_num(height - FOOTER_HEIGHT_PX), fmt_num(width));
     svg.push_str(&render_text("quiet", 16.0, y, title));
-    if !info.link.is_empty() {
+    if !link.is_empty() {
         // Show the URL itself if it is short enough to type from a printout.
-        let fits = Font::regular(12.0).width(&format!("{title}{}", info.link)) + 64.0 <= width;
-        let link_text = if info.link.len() <= MAX_LINK_CHARS && fits { info.link } else { t!("picture-open-link") };
+        let fits = Font::regular(12.0).width(&format!("{title}{link}")) + 64.0 <= width;
+        let link_text = if link.len() <= MAX_LINK_CHARS && fits { link } else { t!("picture-open-link") };
         let text = render_text("quiet end", width - 16.0, y, link_text);
-        let _ = write!(svg, "<a href=\"{}\">{text}</a>", escape_xml(info.link));
+        let _ = write!(svg, "<a href=\"{}\">{text}</a>", escape_xml(link));
     }
     svg
 }

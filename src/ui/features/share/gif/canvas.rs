@@ -1,8 +1,8 @@
-//! Creates a GIF in the browser. A canvas converts the frames to pixels, which saves downloading an SVG renderer.
+//! Creates a GIF in the browser. A canvas converts the shapes to pixels, which saves downloading an SVG renderer.
 
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use crate::ui::features::image_export::png_export::load_image;
-use conclave_raster::{Clip, GifEncoder, PixelSize};
+use conclave_raster::{Alpha, Clip, GifBuilder, PixelSize};
 use conclave_render::export::ExportContext;
 use js_sys::{Array, JSON, Uint8Array};
 use leptos::prelude::*;
@@ -30,7 +30,7 @@ impl Drop for GifFile {
     }
 }
 
-/// Draws and encodes `clip`, yielding to the browser for each frame. `report` receives the number of finished frames.
+/// Draws and encodes `clip`, yielding to the browser every few frames. `report` receives the number of finished frames.
 ///
 /// # Errors
 /// Fails if the browser can't draw a frame or denies access to its pixels.
@@ -41,23 +41,24 @@ pub async fn create_gif(
     width: u16,
     report: impl Fn(usize),
 ) -> Result<GifFile, JsValue> {
-    let size = PixelSize::of_frames(context, width);
-    let (width, height) = (f64::from(size.width), f64::from(size.height));
-    let canvas = readable_canvas(size)?;
-    let mut encoder = GifEncoder::new(context, size);
-    for (index, frame) in clip.frames(context).enumerate() {
-        let image = load_image(&font.add_to(&frame.svg)).await?;
-        canvas.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
-        encoder.add_frame(&read_pixels(&canvas, size)?, frame.duration);
-        report(index + 1);
+    let canvas = readable_canvas()?;
+    let mut gif = GifBuilder::new(clip.frames(context), context, PixelSize::of_frames(context, width));
+    while let Some(atlas) = gif.next_atlas() {
+        report(gif.finished_frames());
+        let image = load_image(&font.add_to(&atlas.svg)).await?;
+        // Setting the size also clears the canvas.
+        let element = canvas.canvas().ok_or(JsValue::NULL)?;
+        element.set_width(atlas.size.width.into());
+        element.set_height(atlas.size.height.into());
+        canvas.draw_image_with_html_image_element(&image, 0.0, 0.0)?;
+        let rgba = read_pixels(&canvas, atlas.size)?;
+        gif.add_pixels(atlas, &rgba, Alpha::Straight);
     }
-    GifFile::new(&encoder.finish())
+    GifFile::new(&gif.finish())
 }
 
-fn readable_canvas(size: PixelSize) -> Result<CanvasRenderingContext2d, JsValue> {
+fn readable_canvas() -> Result<CanvasRenderingContext2d, JsValue> {
     let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
-    canvas.set_width(size.width.into());
-    canvas.set_height(size.height.into());
     let context = canvas.get_context_with_context_options("2d", &JSON::parse(r#"{"willReadFrequently":true}"#)?)?;
     let context: CanvasRenderingContext2d = context.ok_or(JsValue::NULL)?.unchecked_into();
     // Fingerprinting protection can replace the pixels with white or with noise, so check that black reads back.

@@ -18,7 +18,7 @@ use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_raster::{Clip, DEFAULT_GIF_WIDTH, choose_span};
 use conclave_render::Theme;
-use conclave_render::export::{ExportContext, TimeSpan};
+use conclave_render::export::{ExportContext, TimeSpan, frame_document, frame_size};
 use conclave_text::{format_number, t};
 use leptos::html;
 use leptos::prelude::*;
@@ -65,8 +65,9 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
         let (styles, font) = &*assets.get()?;
         let context =
             export_context(styles, session, &run.read_value(), options.theme(), base_url.url.get(), shows_answers);
-        let frame = clip.frames(&ExportContext { image_size: options.size(), ..context }).next()?;
-        Some(svg_data_url(&font.add_to(&frame.svg)))
+        let context = ExportContext { image_size: options.size(), ..context };
+        let frame = clip.frames(&context).next()?;
+        Some(svg_data_url(&font.add_to(&frame_document(&context, frame_size(&context), &frame.markup))))
     };
 
     let export = RwSignal::new(Export::NotStarted);
