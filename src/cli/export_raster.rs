@@ -4,7 +4,7 @@ use crate::output::{print_stderr, sanitize};
 use crate::progress::progress_bar;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, Micros, Simulation};
-use conclave_raster::{Alpha, Clip, GifBuilder, PixelSize, RasterError, Rasterizer, choose_span, still_image};
+use conclave_raster::{Alpha, Clip, GifBuilder, PixelSize, RasterError, Rasterizer, Step, choose_span, still_image};
 use conclave_render::export::ExportContext;
 use std::error::Error;
 
@@ -33,10 +33,15 @@ pub fn render_gif(
     let rasterizer = Rasterizer::default();
     let mut gif = GifBuilder::new(clip.frames(context), context, PixelSize::of_frames(context, width));
     let progress = progress_bar(clip.frame_count() as u64, "{pos}/{len} frames");
-    while let Some(atlas) = gif.next_atlas() {
-        progress.set_position(gif.finished_frames() as u64);
-        let rgba = rasterizer.rgba(&atlas.svg, atlas.size)?;
-        gif.add_pixels(atlas, &rgba, Alpha::Premultiplied);
+    loop {
+        match gif.step() {
+            Step::Continue => progress.set_position(gif.finished_frames() as u64),
+            Step::Draw(atlas) => {
+                let rgba = rasterizer.rgba(&atlas.svg, atlas.size)?;
+                gif.add_pixels(atlas, &rgba, Alpha::Premultiplied);
+            }
+            Step::Finish => break,
+        }
     }
     drop(progress);
     warn_about_missing_characters(&rasterizer);

@@ -30,7 +30,7 @@ function decode(page, bytes) {
 
 /**
  * Makes an export wait every few frames, so that it can't finish before the test interrupts it. The exporter loads
- * them as one image. `next` lets the waiting image load, and resolves once the exporter has handled it.
+ * their shapes as one image. `next` lets the waiting image load, and resolves once the exporter has handled it.
  */
 function holdFrames(page) {
   return page.evaluateHandle(() => {
@@ -96,9 +96,10 @@ test("a GIF export shows progress and stops when it is canceled or the dialog cl
   const start = async () => {
     await share.saveGif.click();
     await expect.poll(waitingFrames).toBe(1);
-    await nextFrame();
-    await expect(share.gifProgress).not.toHaveJSProperty("value", 0);
-    expect(await waitingFrames()).toBe(1);
+    while ((await share.gifProgress.evaluate((bar) => bar.value)) === 0) {
+      await nextFrame();
+      await expect.poll(waitingFrames).toBe(1);
+    }
   };
   const expectStopped = async () => {
     await nextFrame();

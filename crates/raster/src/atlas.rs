@@ -70,8 +70,9 @@ impl ShapeCache {
         bitmap
     }
 
-    pub fn has_undrawn_shapes(&self) -> bool {
-        !self.undrawn.is_empty()
+    /// The size of the markup that waits for an atlas.
+    pub fn undrawn_bytes(&self) -> usize {
+        self.undrawn.iter().map(|shape| shape.markup.len()).sum()
     }
 
     /// Packs as many of the undrawn shapes as fit into rows, starting with the tallest.
@@ -80,7 +81,7 @@ impl ShapeCache {
         let mut size = PixelSize { width: self.frame.width, height: 0 };
         let mut cells = Vec::new();
         let mut markup = String::new();
-        while self.has_undrawn_shapes() && size.height <= MAX_ROW_TOP_PX {
+        while !self.undrawn.is_empty() && size.height <= MAX_ROW_TOP_PX {
             let top = size.height;
             let mut left = 0;
             while let Some(shape) = self.undrawn.pop_if(|shape| left + shape.area.width() <= size.width) {

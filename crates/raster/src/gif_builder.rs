@@ -9,18 +9,31 @@ use crate::shapes::split_into_shapes;
 use crate::svg_source::PixelSize;
 use conclave_engine::sim::Micros;
 use conclave_render::export::ExportContext;
+use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The frames in a batch have about this much markup. More would block a slow phone noticeably.
-const BATCH_BYTES: usize = 80_000;
+/// The most frames whose new shapes are drawn together.
+const MAX_BATCH_FRAMES: usize = 24;
+/// A batch ends early once its new shapes have this much markup. Drawing more would block a slow phone noticeably.
+const MAX_BATCH_BYTES: usize = 20_000;
 
-/// Makes a GIF in steps. The caller draws each atlas from `next_atlas`, and passes its pixels to `add_pixels`.
+/// What the caller of `GifBuilder::step` must do next.
+pub enum Step {
+    Continue,
+    /// Convert the atlas to pixels, and pass them to `add_pixels`.
+    Draw(Atlas),
+    /// Call `finish`.
+    Finish,
+}
+
+/// Makes a GIF in short steps, between which a browser can handle input.
 pub struct GifBuilder<'a> {
     context: &'a ExportContext<'a>,
     frames: Box<dyn Iterator<Item = Frame> + 'a>,
     cache: ShapeCache,
-    /// The shapes and durations of the frames that wait for an atlas.
-    batch: Vec<(Vec<SharedBitmap>, Micros)>,
+    /// The shapes and durations of the frames that have been started.
+    batch: VecDeque<(Vec<SharedBitmap>, Micros)>,
+    is_batch_full: bool,
     /// The shapes of the last finished frame.
     shown: Vec<SharedBitmap>,
     encoder: GifEncoder,
@@ -33,26 +46,29 @@ impl<'a> GifBuilder<'a> {
             context,
             frames: Box::new(frames.fuse()),
             cache: ShapeCache::new(context, size),
-            batch: Vec::new(),
+            batch: VecDeque::new(),
+            is_batch_full: false,
             shown: Vec::new(),
             encoder: GifEncoder::new(context, size),
             finished_frames: 0,
         }
     }
 
-    /// Finishes the frames whose shapes have all been drawn, and returns the next shapes to draw. `None` means that the
-    /// GIF is complete.
-    pub fn next_atlas(&mut self) -> Option<Atlas> {
-        while !self.cache.has_undrawn_shapes() {
-            for (shapes, duration) in std::mem::take(&mut self.batch) {
-                self.encode(shapes, duration);
-            }
-            self.start_batch();
-            if self.batch.is_empty() {
-                return None;
-            }
+    /// Starts one frame, packs one atlas or finishes one frame.
+    pub fn step(&mut self) -> Step {
+        if !self.is_batch_full
+            && let Some(frame) = self.frames.next()
+        {
+            self.start(&frame);
+            return Step::Continue;
         }
-        Some(self.cache.next_atlas(self.context))
+        if self.cache.undrawn_bytes() > 0 {
+            return Step::Draw(self.cache.next_atlas(self.context));
+        }
+        let Some((shapes, duration)) = self.batch.pop_front() else { return Step::Finish };
+        self.encode(shapes, duration);
+        self.is_batch_full = !self.batch.is_empty();
+        Step::Continue
     }
 
     /// Takes the pixels of `atlas` at its size: four bytes each, row by row.
@@ -72,15 +88,10 @@ impl<'a> GifBuilder<'a> {
         self.encoder.finish()
     }
 
-    fn start_batch(&mut self) {
-        let mut bytes = 0;
-        while bytes < BATCH_BYTES
-            && let Some(Frame { markup, duration, .. }) = self.frames.next()
-        {
-            bytes += markup.len();
-            let shapes = split_into_shapes(&markup).into_iter().map(|shape| self.cache.get(shape));
-            self.batch.push((shapes.collect(), duration));
-        }
+    fn start(&mut self, frame: &Frame) {
+        let shapes = split_into_shapes(&frame.markup).into_iter().map(|shape| self.cache.get(shape));
+        self.batch.push_back((shapes.collect(), frame.duration));
+        self.is_batch_full = self.batch.len() == MAX_BATCH_FRAMES || self.cache.undrawn_bytes() >= MAX_BATCH_BYTES;
     }
 
     fn encode(&mut self, shapes: Vec<SharedBitmap>, duration: Micros) {

@@ -33,7 +33,7 @@ pub use clip::{Clip, Frame, MAX_PLAYING_TIME};
 pub use default_span::{ChosenSpan, choose_span};
 pub use encoder::{GifEncoder, Tile};
 pub use error::ClipError;
-pub use gif_builder::GifBuilder;
+pub use gif_builder::{GifBuilder, Step};
 pub use pixel_area::PixelArea;
 #[cfg(feature = "resvg")]
 pub use rasterizer::{RasterError, Rasterizer};

@@ -3,7 +3,7 @@
 use crate::pixels::{decode, one_tile, paint};
 use crate::{FENCED_WRITE, context, default_clip, draw_whole, recording};
 use conclave_engine::scenarios::builtin::BuiltinScenario;
-use conclave_raster::{Alpha, Frame, GifBuilder, GifEncoder, PixelArea, PixelSize, Rasterizer};
+use conclave_raster::{Alpha, Atlas, Frame, GifBuilder, GifEncoder, PixelArea, PixelSize, Rasterizer, Step};
 use conclave_render::Theme;
 use conclave_render::export::{ExportContext, ImageSize};
 use conclave_test_support::sweep;
@@ -11,6 +11,16 @@ use conclave_test_support::sweep;
 const CRASH: &str = "{algorithm: raft, script: [{at: 1s, crash: leader}]}";
 /// Rounding can change an edge pixel's coverage by one row of antialiasing samples, and then its palette color.
 const MAX_EDGE_ERROR: u8 = 96;
+
+fn next_atlas(gif: &mut GifBuilder) -> Option<Atlas> {
+    loop {
+        match gif.step() {
+            Step::Continue => {}
+            Step::Draw(atlas) => return Some(atlas),
+            Step::Finish => return None,
+        }
+    }
+}
 
 fn unpremultiply(rgba: &mut [u8]) {
     for [color @ .., alpha] in rgba.as_chunks_mut::<4>().0.iter_mut().filter(|pixel| pixel[3] > 0) {
@@ -26,7 +36,7 @@ fn assert_same_frames(name: &str, frames: Vec<Frame>, context: &ExportContext, w
         whole.add_frame(&one_tile(size, &draw_whole(&rasterizer, frame, context, size)), frame.duration);
     }
     let mut assembled = GifBuilder::new(frames.into_iter(), context, size);
-    while let Some(atlas) = assembled.next_atlas() {
+    while let Some(atlas) = next_atlas(&mut assembled) {
         let mut rgba = rasterizer.rgba(&atlas.svg, atlas.size).expect("pixels");
         if alpha == Alpha::Straight {
             unpremultiply(&mut rgba);
@@ -106,7 +116,7 @@ fn most_shapes_are_drawn_only_once() {
     let shown: usize = frames.iter().map(|frame| frame.markup.matches("<text").count()).sum();
     let mut gif = GifBuilder::new(frames.into_iter(), &context, PixelSize::of_frames(&context, 200));
     let mut drawn = 0;
-    while let Some(atlas) = gif.next_atlas() {
+    while let Some(atlas) = next_atlas(&mut gif) {
         drawn += atlas.svg.matches("<text").count();
         let rgba = vec![0; 4 * PixelArea::whole(atlas.size).pixel_count()];
         gif.add_pixels(atlas, &rgba, Alpha::Premultiplied);

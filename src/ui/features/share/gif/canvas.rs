@@ -1,13 +1,17 @@
 //! Creates a GIF in the browser. A canvas converts the shapes to pixels, which saves downloading an SVG renderer.
 
+use crate::ui::browser::timers::{sleep, wall_clock_ms};
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use crate::ui::features::image_export::png_export::load_image;
-use conclave_raster::{Alpha, Clip, GifBuilder, PixelSize};
+use conclave_raster::{Alpha, Clip, GifBuilder, PixelSize, Step};
 use conclave_render::export::ExportContext;
 use js_sys::{Array, JSON, Uint8Array};
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
-use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, Url};
+use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
+
+/// How long the export works before it lets the browser handle input.
+const SLICE_MS: f64 = 40.0;
 
 /// A finished GIF. Its URL stops working when this value is dropped.
 pub struct GifFile {
@@ -30,7 +34,7 @@ impl Drop for GifFile {
     }
 }
 
-/// Draws and encodes `clip`, yielding to the browser every few frames. `report` receives the number of finished frames.
+/// Draws and encodes `clip`, yielding to the browser regularly. `report` receives the number of finished frames.
 ///
 /// # Errors
 /// Fails if the browser can't draw a frame or denies access to its pixels.
@@ -43,18 +47,38 @@ pub async fn create_gif(
 ) -> Result<GifFile, JsValue> {
     let canvas = readable_canvas()?;
     let mut gif = GifBuilder::new(clip.frames(context), context, PixelSize::of_frames(context, width));
-    while let Some(atlas) = gif.next_atlas() {
-        report(gif.finished_frames());
-        let image = load_image(&font.add_to(&atlas.svg)).await?;
-        // Setting the size also clears the canvas.
-        let element = canvas.canvas().ok_or(JsValue::NULL)?;
-        element.set_width(atlas.size.width.into());
-        element.set_height(atlas.size.height.into());
-        canvas.draw_image_with_html_image_element(&image, 0.0, 0.0)?;
-        let rgba = read_pixels(&canvas, atlas.size)?;
-        gif.add_pixels(atlas, &rgba, Alpha::Straight);
+    let mut slice_start = wall_clock_ms();
+    loop {
+        match gif.step() {
+            Step::Continue => {}
+            Step::Draw(atlas) => {
+                report(gif.finished_frames());
+                let image = load_image(&font.add_to(&atlas.svg)).await?;
+                slice_start = wall_clock_ms();
+                let rgba = image_pixels(&canvas, &image, atlas.size)?;
+                gif.add_pixels(atlas, &rgba, Alpha::Straight);
+            }
+            Step::Finish => return GifFile::new(&gif.finish()),
+        }
+        // A hidden tab gets no input, and its timers fire only once a second.
+        if wall_clock_ms() - slice_start > SLICE_MS && !document().hidden() {
+            sleep(0).await;
+            slice_start = wall_clock_ms();
+        }
     }
-    GifFile::new(&gif.finish())
+}
+
+fn image_pixels(
+    canvas: &CanvasRenderingContext2d,
+    image: &HtmlImageElement,
+    size: PixelSize,
+) -> Result<Vec<u8>, JsValue> {
+    // Setting the size also clears the canvas.
+    let element = canvas.canvas().ok_or(JsValue::NULL)?;
+    element.set_width(size.width.into());
+    element.set_height(size.height.into());
+    canvas.draw_image_with_html_image_element(image, 0.0, 0.0)?;
+    read_pixels(canvas, size)
 }
 
 fn readable_canvas() -> Result<CanvasRenderingContext2d, JsValue> {
