@@ -10,11 +10,12 @@
 # make build          Build the optimized web app into dist/.
 # make package        Create a static site archive and an npm package in target/package/.
 # make bench          Benchmark the engine (native, WebAssembly and beside raft-rs) and the counterexample search.
+# make bench-features Benchmark every feature through the CLI and the web app. ARGS="gif --seed 2" selects cases and inputs.
 # make bench-raft-rs  Run only the benchmark beside raft-rs.
 # make compare-etcd   Run the same scenarios on real etcd and on the etcd preset. Needs etcd on PATH, or ETCD=PATH.
 # Targets install missing dependencies first. When run as root on Debian, the test targets use apt-get.
 
-.PHONY: help serve test test-packaging test-release check show golden pictures build package bench bench-raft-rs compare-etcd
+.PHONY: help serve test test-packaging test-release check show golden pictures build package bench bench-features bench-raft-rs compare-etcd
 .DEFAULT_GOAL := serve
 
 # Finds Rust in a shell that was opened before rustup installed it.
@@ -74,6 +75,11 @@ bench: bench-raft-rs
 	@RUSTFLAGS="-C panic=abort" cargo bench -p conclave --no-default-features
 	@scripts/install.sh wasi
 	@cargo bench -p conclave --no-default-features --target wasm32-wasip1 --bench engine
+
+bench-features: build
+	@scripts/install.sh tests
+	@cargo build --release
+	@node scripts/bench/main.mjs $(ARGS)
 
 bench-raft-rs:
 	@RUSTFLAGS="-C panic=abort" cargo bench --locked --manifest-path tests/raft-rs/Cargo.toml

@@ -1,4 +1,4 @@
-// Compares pages with recorded figures, Mermaid diagrams and asciinema recordings: node scripts/bench-figures.mjs
+// Compares pages with recorded figures, Mermaid diagrams and asciinema recordings: node scripts/bench/figures.mjs
 // Prints what each downloads with gzip, and when it first moves or draws on slow 4G. Installs the two peers in a
 // temporary folder.
 import { execFileSync } from "node:child_process";
@@ -10,8 +10,8 @@ import { extname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
-import { openEngine } from "../npm/engine.mjs";
-import { SLOW_4G, chromiumOptions } from "./chromium.mjs";
+import { openEngine } from "../../npm/engine.mjs";
+import { SLOW_4G, chromiumOptions } from "../chromium.mjs";
 
 const PEERS = ["mermaid@13.0.0", "asciinema-player@3.19.0"];
 const FIGURES = ["failover", "heartbeat", "split-brain", "lease-expiry", "fenced-write"];
@@ -19,7 +19,7 @@ const LOADS = 3;
 /** @type {Record<string, string>} */
 const TYPES = { ".html": "text/html", ".css": "text/css", ".js": "text/javascript", ".mjs": "text/javascript" };
 
-process.chdir(join(import.meta.dirname, ".."));
+process.chdir(join(import.meta.dirname, "../.."));
 const dist = resolve(process.env.DIST ?? "dist");
 const site = mkdtempSync(join(tmpdir(), "conclave-figures-"));
 symlinkSync(dist, join(site, "conclave"));
