@@ -66,7 +66,10 @@ const [usual, large] = [1, 10].map((scale) => new Inputs({ seed: Number(options.
 const results = [];
 
 for (const [name, args] of cliCases) {
-  await record(name, async () => ({ usual: measureCli(cli, args(usual)), large: measureCli(cli, args(large)) }));
+  await record(name, async () => ({
+    usual: await measureCli(cli, args(usual)),
+    large: await measureCli(cli, args(large)),
+  }));
 }
 if (needsBrowser) {
   const site = await serve(options.site);
