@@ -76,7 +76,7 @@ async function waitUntilQuiet(quietMs) {
   let hasChanged = true;
   const observer = new MutationObserver(() => (hasChanged = true));
   observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
-  while (hasChanged || document.querySelector("#still, [data-coming], [aria-busy=true]")) {
+  while (hasChanged || document.querySelector("#loading, #opening, [aria-busy=true]")) {
     hasChanged = false;
     await new Promise((resolve) => setTimeout(() => requestIdleCallback(resolve, { timeout: quietMs }), quietMs));
   }

@@ -1,6 +1,7 @@
 // The benchmark's frame rates and waiting times. They use the clock and no CPU throttling, so they need an idle machine.
 /* global document, PointerEvent, requestAnimationFrame */
 import { openSlowPhone } from "../chromium.mjs";
+import { STARTUP_MARKS, STARTUP_ROUTES, timeStartup } from "./startup.mjs";
 
 /**
  * @typedef {import("playwright-core").Browser} Browser
@@ -17,6 +18,7 @@ const LAB_TIMEOUT_MS = 300_000;
 export const TIMINGS = {
   async play(browser, siteUrl) {
     const page = await open(browser, siteUrl);
+    await page.locator("#loading, #opening").first().waitFor({ state: "detached" });
     await page.locator(".action-bar button").first().waitFor();
     return page.evaluate(frameRate, { seconds: FRAME_RATE_SECONDS });
   },
@@ -61,6 +63,14 @@ export const TIMINGS = {
     return summarize(times);
   },
 };
+for (const [name, route] of Object.entries(STARTUP_ROUTES)) {
+  TIMINGS[`startup, ${name}`] = async (browser, siteUrl) => {
+    /** @type {number[][]} */
+    const visits = [];
+    while (visits.length < PAGE_LOADS) visits.push(await timeStartup(browser, siteUrl, route));
+    return STARTUP_MARKS.map((mark, index) => `${mark}: ${summarize(visits.map((times) => times[index]))}`).join("; ");
+  };
+}
 for (const design of ["fail-over", "scheduler", "lock-service", "kafka"]) {
   TIMINGS[`scorecard switch, ${design}`] = async (browser, siteUrl) => {
     const page = await open(browser, `${siteUrl}#/learn/interview/mock/${design}?part=scorecard`);
