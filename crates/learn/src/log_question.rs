@@ -68,7 +68,7 @@ impl LogQuestion {
             .filter(|_| scenario.algorithm.compares_logs() && scenario.disabled_rule_mask() == 0)?;
         let names = Names::from_sim(sim.as_ref());
         let node_log = |node: ProcessId| {
-            let entries = sim.inspect(node).replica.into_iter().flat_map(|replica| replica.entries);
+            let entries = sim.node(node).log().into_iter().flat_map(|log| log.entries());
             let absence = match sim.node(node).status() {
                 Status::Down => Some(t!("log-question-crashed")),
                 _ => (!sim.members().voters.contains(node)).then(|| t!("log-question-not-a-voter")),

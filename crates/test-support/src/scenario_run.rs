@@ -58,7 +58,7 @@ impl ScenarioRun {
     }
 
     pub fn inspect_value(&self, process: ProcessId, id: &str) -> DisplayValue {
-        let inspection = self.sim.inspect(process);
+        let inspection = self.sim.inspect_in_full(process);
         inspection.rows.iter().find(|row| row.id == id).map(|row| row.value.clone()).unwrap()
     }
 

@@ -45,8 +45,8 @@ impl Accounts<'_> {
 
     /// The messages of an election that the action started, and that the leader survived.
     pub fn action_messages(self, account: &ActionAccount) -> Option<MessageCost> {
-        let mut later = self.actions().iter().filter(|other| other.began > account.began && other.is_fault_or_repair());
-        let next = later.next().map_or(EventId::MAX, |next| next.began.event);
+        let later = &self.actions()[self.actions().partition_point(|other| other.began <= account.began)..];
+        let next = later.iter().find(|other| other.is_fault_or_repair()).map_or(EventId::MAX, |next| next.began.event);
         let is_in_failover = |event: EventId| {
             let failover = self.failovers().iter().rfind(|failover| failover.since.event <= event);
             failover.is_some_and(|failover| failover.ended.is_none_or(|ended| event <= ended.event))

@@ -60,6 +60,16 @@ impl<'a> Accounts<'a> {
     ///
     /// An action belongs to a failover or a stall that names it, unless another fault or repair came between the two.
     pub fn entries(self) -> Vec<Entry<'a>> {
+        self.entries_with_actions(usize::MAX)
+    }
+
+    /// The last of the [`entries`](Self::entries), without the work for earlier actions.
+    pub fn latest_entry(self) -> Option<Entry<'a>> {
+        self.entries_with_actions(1).pop()
+    }
+
+    /// Only the latest `count` accounts of actions are included, and the order is right only from the first of them on.
+    fn entries_with_actions(self, count: usize) -> Vec<Entry<'a>> {
         let failovers = self.failovers().iter().filter(|it| !it.is_stall);
         let mut outages: Vec<Entry> = failovers.map(|it| Entry::Failover(it)).collect();
         outages.extend(self.stalls().map(Entry::Stall));
@@ -92,6 +102,9 @@ impl<'a> Accounts<'a> {
                 Arc::make_mut(&mut rest).actions = own;
             }
             entries.push(((account.began, false), Entry::Action(rest)));
+            if entries.len() == count {
+                break;
+            }
         }
         let is_told = |(latest, outage): &(Mark, Entry)| match outage {
             Entry::Failover(failover) => failover.is_eventful() || *latest > failover.began,

@@ -4,8 +4,8 @@ use super::Accounts;
 use crate::sim::facts::{Standing, Step};
 use crate::sim::journal::Mark;
 use crate::sim::{
-    CommitRule, EventKind, LogEntry, LogKind, NodeSet, ProcessId, Reason, RequestId, RequestOutcome, Response,
-    ShortText, Simulation, Term,
+    CommitRule, EventKind, Log, LogKind, NodeSet, ProcessId, Reason, RequestId, RequestOutcome, Response, ShortText,
+    Simulation, Term,
 };
 use std::sync::Arc;
 
@@ -78,6 +78,12 @@ struct EntryId {
     term: Option<Term>,
 }
 
+impl EntryId {
+    fn at(log: Log, position: usize) -> Option<EntryId> {
+        Some(EntryId { position, term: log.identity(position)?.0 })
+    }
+}
+
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WriteTrail {
     pub request: RequestId,
@@ -106,6 +112,8 @@ pub struct WriteTrail {
     location: Location,
     /// The entry in which it was first seen.
     entry: Option<EntryId>,
+    /// For each node, by its slot, the last entry up to which its log doesn't have the value.
+    searched: Vec<Option<EntryId>>,
 }
 
 impl WriteTrail {
@@ -156,6 +164,7 @@ impl WriteTrail {
             loss: None,
             location: if is_refused { Location::Nowhere } else { locate(sim, sent.process, value) },
             entry: None,
+            searched: vec![None; sim.topology().nodes.into()],
         })
     }
 
@@ -165,9 +174,23 @@ impl WriteTrail {
 
     /// Whether a routine step could still add to the trail.
     fn is_open(&self, sim: &dyn Simulation) -> bool {
-        let is_spreading =
-            !self.holders().is_empty() && !sim.topology().nodes().all(|node| self.has_committed_copy(node));
+        let committed = self.copies.iter().filter(|copy| copy.is_committed && copy.discarded.is_none());
+        let is_spreading = committed.count() < sim.topology().nodes.into() && !self.holders().is_empty();
         self.reply.is_none() || is_spreading
+    }
+
+    /// The first position from `from` on at which `log`, that of the node in `slot`, has the value. Unless the log has
+    /// been truncated, the search continues where the previous one ended.
+    fn find_value(&mut self, slot: usize, log: Log, from: usize) -> Option<usize> {
+        let searched = self.searched[slot].filter(|&last| EntryId::at(log, last.position) == Some(last));
+        let from = searched.map_or(from, |last| last.position + 1);
+        let found =
+            (from..log.len()).find(|&position| log.get(position).is_some_and(|it| it.value == Some(self.value)));
+        let end = found.unwrap_or(log.len());
+        // In Paxos, a slot can get a value until it is chosen.
+        let end = if log.kind() == LogKind::Slots { end.min(log.committed_len()) } else { end };
+        self.searched[slot] = if end > from { EntryId::at(log, end - 1) } else { searched };
+        found
     }
 
     fn record_copy(&mut self, now: Mark, node: ProcessId, is_committed: Option<bool>) {
@@ -186,11 +209,16 @@ impl WriteTrail {
         }
     }
 
-    fn record_outcome(&mut self, sim: &dyn Simulation, step: &Step) {
+    fn record_outcome(
+        &mut self,
+        sim: &dyn Simulation,
+        step: &Step,
+        rule_of: &mut impl FnMut(ProcessId) -> Option<CommitRule>,
+    ) {
         let Some(request) = sim.clients().request(self.request) else { return };
         let mark = Mark::now(sim);
         if self.reply.is_none() {
-            self.rule = self.leader.and_then(|leader| sim.write_path(leader)).map(|path| path.rule).or(self.rule);
+            self.rule = self.leader.and_then(rule_of).or(self.rule);
             if request.outcome != RequestOutcome::Pending {
                 self.reply = Some(Reply { mark, reason: reason_for(sim, self.request), holders: self.holders() });
             }
@@ -217,33 +245,9 @@ fn locate(sim: &dyn Simulation, receiver: ProcessId, value: ShortText) -> Locati
     if sim.has_writable_databases() {
         return Location::Database(sim.kernel().database_writes.len() as u64);
     }
-    let inspection = sim.inspect_from(receiver, usize::MAX);
-    let Some(replica) = inspection.replica else { return Location::Nowhere };
-    let has_appended =
-        sim.node(receiver).is_leader() && replica.entries.last().is_some_and(|it| it.value == Some(value));
-    if has_appended {
-        return Location::Log(inspection.skipped_entries + replica.entries.len() - 1);
-    }
-    let entries = sim.inspect(receiver).replica.map(|replica| replica.entries).unwrap_or_default();
-    Location::Log(entries.iter().take_while(|entry| entry.is_committed).count())
-}
-
-/// The end of one node's log.
-struct LogTail {
-    node: ProcessId,
-    skipped: usize,
-    entries: Vec<LogEntry>,
-    has_slots: bool,
-}
-
-impl LogTail {
-    /// The entries with `value` from the position `from` on, and whether the node knows each to be committed.
-    fn find(&self, value: ShortText, from: usize) -> impl Iterator<Item = (EntryId, bool)> {
-        let later = (self.skipped..).zip(&self.entries).skip(from.saturating_sub(self.skipped));
-        later.filter(move |(_, entry)| entry.value == Some(value)).map(|(position, entry)| {
-            (EntryId { position, term: entry.term.filter(|_| !self.has_slots) }, entry.is_committed)
-        })
-    }
+    let Some(log) = sim.node(receiver).log() else { return Location::Nowhere };
+    let has_appended = sim.node(receiver).is_leader() && log.last().is_some_and(|it| it.value == Some(value));
+    Location::Log(if has_appended { log.len() - 1 } else { log.committed_len() })
 }
 
 /// Whether `entry`, which has the value of the trail at `index`, is that write and not another attempt at the value.
@@ -257,20 +261,43 @@ fn is_own_entry(trails: &[Arc<WriteTrail>], index: usize, entry: EntryId) -> boo
     own.entry.map_or_else(|| !twins.any(|twin| twin.entry == Some(entry) || is_superseded(twin)), |it| it == entry)
 }
 
+/// The entry of `log` that is the write of the trail at `index`, and whether the node knows it to be committed. The log is
+/// that of the node in `slot`, and the entry is at the position `from` or later.
+fn find_own_entry(
+    trails: &mut [Arc<WriteTrail>],
+    index: usize,
+    slot: usize,
+    log: Log,
+    from: usize,
+) -> Option<(EntryId, bool)> {
+    let value = trails[index].value;
+    let read = |position| {
+        let entry = log.get(position).filter(|entry| entry.value == Some(value))?;
+        Some((EntryId { position, term: entry.term.filter(|_| log.kind() != LogKind::Slots) }, entry.is_committed))
+    };
+    if let Some(known) = trails[index].entry {
+        let found = read(known.position).filter(|&(entry, _)| entry == known);
+        // In Paxos, a value keeps its slot.
+        if found.is_some() || log.kind() == LogKind::Slots {
+            return found;
+        }
+    }
+    let first = Arc::make_mut(&mut trails[index]).find_value(slot, log, from)?;
+    (first..log.len()).filter_map(read).find(|&(entry, _)| is_own_entry(trails, index, entry))
+}
+
+/// Whether the step can change a copy that its node already knows to be committed.
+fn is_eventful(sim: &dyn Simulation, step: &Step) -> bool {
+    step.is_action() || step.has_failover_note() || sim.kernel().changes.role_states
+}
+
 /// The logs that the step may have changed for one of the `trails`.
-fn read_logs(sim: &dyn Simulation, step: &Step, trails: &[Arc<WriteTrail>]) -> Vec<LogTail> {
-    let is_eventful = step.is_action() || step.has_failover_note() || sim.kernel().changes.role_states;
-    let position = |trail: &Arc<WriteTrail>| if let Location::Log(from) = trail.location { Some(from) } else { None };
-    let Some(from) = trails.iter().filter_map(position).min() else { return Vec::new() };
-    let awaits = |node| trails.iter().any(|trail| trail.is_open(sim) && !trail.has_committed_copy(node));
+fn read_logs<'a>(sim: &'a dyn Simulation, step: &Step, trails: &[Arc<WriteTrail>]) -> Vec<(ProcessId, Log<'a>)> {
+    let is_eventful = is_eventful(sim, step);
+    let awaits = |node| trails.iter().any(|trail| !trail.has_committed_copy(node) && trail.is_open(sim));
     let may_change =
         |&node: &ProcessId| step.is_action() || step.process == Some(node) && (is_eventful || awaits(node));
-    let read = |node| {
-        let inspection = sim.inspect_from(node, from);
-        let replica = inspection.replica?;
-        let has_slots = replica.kind == LogKind::Slots;
-        Some(LogTail { node, skipped: inspection.skipped_entries, entries: replica.entries, has_slots })
-    };
+    let read = |node| Some((node, sim.node(node).log()?));
     sim.topology().nodes().filter(may_change).filter_map(read).collect()
 }
 
@@ -279,15 +306,25 @@ pub(super) fn follow(trails: &mut [Arc<WriteTrail>], sim: &dyn Simulation, step:
     let first = trails.len().saturating_sub(FOLLOWED_WRITES);
     let trails = &mut trails[first..];
     let logs = read_logs(sim, step, trails);
+    let is_eventful = is_eventful(sim, step);
     let now = Mark::now(sim);
+    // Most waiting writes have the same leader.
+    let mut last_rule = None;
+    let mut rule_of = |leader| {
+        last_rule.take_if(|&mut (node, _)| node != leader);
+        last_rule.get_or_insert_with(|| (leader, sim.write_path(leader).map(|path| path.rule))).1
+    };
     for own in 0..trails.len() {
         match trails[own].location {
             Location::Log(from) => {
-                for log in &logs {
-                    let found = log.find(trails[own].value, from).find(|&(entry, _)| is_own_entry(trails, own, entry));
+                for &(node, log) in &logs {
+                    if !is_eventful && trails[own].has_committed_copy(node) {
+                        continue;
+                    }
+                    let found = find_own_entry(trails, own, sim.topology().slot(node), log, from);
                     let trail = Arc::make_mut(&mut trails[own]);
                     trail.entry = trail.entry.or(found.map(|(entry, _)| entry));
-                    trail.record_copy(now, log.node, found.map(|(_, is_committed)| is_committed));
+                    trail.record_copy(now, node, found.map(|(_, is_committed)| is_committed));
                 }
             }
             Location::Database(index) => {
@@ -299,7 +336,7 @@ pub(super) fn follow(trails: &mut [Arc<WriteTrail>], sim: &dyn Simulation, step:
             }
             Location::Nowhere => {}
         }
-        Arc::make_mut(&mut trails[own]).record_outcome(sim, step);
+        Arc::make_mut(&mut trails[own]).record_outcome(sim, step, &mut rule_of);
     }
     trails.iter().any(|trail| trail.is_open(sim))
 }

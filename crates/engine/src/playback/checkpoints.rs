@@ -8,6 +8,10 @@ const MAX_CHECKPOINTS: usize = 64;
 
 const INTERVAL_STEPS: u64 = 4_096;
 
+/// A checkpoint copies every log, so the interval grows to this many steps for each client request so far. Copying then
+/// takes a fixed share of the time, however long the run is.
+const STEPS_PER_REQUEST: u64 = 2;
+
 /// A snapshot of a run, taken at the start or immediately after a step, from which playback can resume after a rewind.
 pub struct Checkpoint {
     pub simulation: Box<dyn Simulation>,
@@ -58,8 +62,10 @@ impl Checkpoints {
     }
 
     /// Whether a new checkpoint should be taken at this step count.
-    pub(crate) fn is_due(&self, steps: u64) -> bool {
-        steps.is_multiple_of(INTERVAL_STEPS) && self.list.last().is_none_or(|latest| latest.scheduler.steps < steps)
+    pub(crate) fn is_due(&self, simulation: &dyn Simulation, steps: u64) -> bool {
+        let interval = || (STEPS_PER_REQUEST * u64::from(simulation.clients().count())).max(1);
+        steps.is_multiple_of(INTERVAL_STEPS)
+            && self.list.last().is_none_or(|latest| latest.scheduler.steps + interval() <= steps)
     }
 
     pub fn push(&mut self, checkpoint: Checkpoint) {

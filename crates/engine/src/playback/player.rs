@@ -221,7 +221,7 @@ impl Player {
             self.timeline.update(self.simulation.as_ref());
         }
         self.digest_trail.update(self.simulation.as_ref());
-        if self.checkpoints.is_due(self.scheduler.steps) {
+        if self.checkpoints.is_due(self.simulation.as_ref(), self.scheduler.steps) {
             self.checkpoints.push(Checkpoint::capture(self.simulation.as_mut(), &self.scheduler));
         }
         self.step_origin = None;

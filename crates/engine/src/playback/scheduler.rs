@@ -55,7 +55,7 @@ impl Scheduler {
         let event = simulation.next_event_at();
         match (event, self.script_runner.next_due()) {
             (Some(at), due) if due.is_none_or(|due| at <= due) => Some((at, NextStep::Event)),
-            (_, Some(due)) => self.script_runner.due_entry(due).map(|entry| (due.max(now), NextStep::Script(entry))),
+            (_, Some(due)) => self.script_runner.due_entry().map(|entry| (due.max(now), NextStep::Script(entry))),
             _ => None,
         }
     }

@@ -4,31 +4,31 @@ use super::condition::Condition;
 use super::script::{Entry, Trigger};
 use crate::sim::journal::Mark;
 use crate::sim::{Changes, Initiator, Micros, Simulation, StreamKind, process_stream};
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 use std::sync::Arc;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum EntryState {
-    /// The script entry cannot be scheduled yet, because the entry before it has not run.
-    Blocked,
-    /// The script entry is scheduled to run at this simulated time.
-    Due(Micros),
+    /// The script entry is waiting for its time, or for the entry before it.
+    Pending,
     /// The script entry has been waiting for its `when` condition since the step in which the previous entry ran.
     Armed { since: Mark },
     /// The entry ran at this time. `tenures` is the number of leadership periods that had started by then.
     Ran { at: Micros, tenures: usize },
 }
 
-const NEVER: Micros = Micros::MAX;
-
 #[derive(Clone, Debug)]
 pub struct ScriptRunner {
     script: Arc<[Entry]>,
     seed: u64,
     states: Vec<EntryState>,
-    /// The earliest time at which an entry is due, or `NEVER`.
-    next_due: Micros,
-    /// Number of script entries that are waiting for their `when` condition to hold.
-    armed: usize,
+    /// The entries that wait for a fixed time, as (time, index).
+    timed: BinaryHeap<Reverse<(Micros, usize)>>,
+    /// The indexes of the entries that are waiting for their `when` condition to hold, in order.
+    armed: Vec<usize>,
+    /// The earliest time at which an entry is due, and the first such entry.
+    next_due: Option<(Micros, usize)>,
     /// When a process last changed its role, term, leader or status (up, paused or down). Receiving a fencing token
     /// does not count.
     last_change: Micros,
@@ -36,20 +36,30 @@ pub struct ScriptRunner {
 
 impl ScriptRunner {
     pub fn new(script: &[Entry], seed: u64) -> ScriptRunner {
-        let states = vec![EntryState::Blocked; script.len()];
-        let mut runner = Self { script: script.into(), seed, states, next_due: NEVER, armed: 0, last_change: 0 };
+        let states = vec![EntryState::Pending; script.len()];
+        let mut runner = ScriptRunner {
+            script: script.into(),
+            seed,
+            states,
+            timed: BinaryHeap::new(),
+            armed: Vec::new(),
+            next_due: None,
+            last_change: 0,
+        };
         runner.restart(seed);
         runner
     }
 
     /// Restarts the script with a new seed.
     pub(crate) fn restart(&mut self, seed: u64) {
-        (self.seed, self.armed, self.last_change) = (seed, 0, 0);
-        for index in 0..self.states.len() {
-            self.states[index] = match self.script[index].trigger {
-                Trigger::At(low, high) => EntryState::Due(self.sample_time(index, low, high)),
-                _ => EntryState::Blocked,
-            };
+        (self.seed, self.last_change) = (seed, 0);
+        self.states.fill(EntryState::Pending);
+        self.timed.clear();
+        self.armed.clear();
+        for index in 0..self.script.len() {
+            if let Trigger::At(low, high) = self.script[index].trigger {
+                self.timed.push(Reverse((self.sample_time(index, low, high), index)));
+            }
         }
         self.schedule(0, Mark::default());
         self.update_next_due();
@@ -57,10 +67,7 @@ impl ScriptRunner {
 
     /// The index of the first waiting script entry whose condition holds. The caller must run it immediately.
     pub(crate) fn triggered_entry(&self, simulation: &dyn Simulation) -> Option<usize> {
-        if self.armed == 0 {
-            return None;
-        }
-        (0..self.states.len()).find(|&index| match (self.states[index], self.script[index].trigger) {
+        self.armed.iter().copied().find(|&index| match (self.states[index], self.script[index].trigger) {
             (EntryState::Armed { since }, Trigger::When(Condition::Transition(kind, nodes))) => {
                 simulation.facts().awaited_transition(kind, nodes, since).is_some()
             }
@@ -74,26 +81,29 @@ impl ScriptRunner {
 
     /// The earliest known time at which an entry is due.
     pub(crate) fn next_due(&self) -> Option<Micros> {
-        (self.next_due != NEVER).then_some(self.next_due)
+        self.next_due.map(|(at, _)| at)
     }
 
-    /// The index of the first script entry that is due at or before `now`.
-    pub(crate) fn due_entry(&self, now: Micros) -> Option<usize> {
-        (0..self.states.len()).find(|&index| self.due_at(index) <= now)
+    /// The index of the first script entry that is due at `next_due`.
+    pub(crate) fn due_entry(&self) -> Option<usize> {
+        self.next_due.map(|(_, index)| index)
     }
 
     /// Whether no entry is waiting for a condition, so that none can run before `next_due`.
     pub(crate) fn is_time_driven(&self) -> bool {
-        self.armed == 0
+        self.armed.is_empty()
     }
 
-    /// Injects the action of script entry `index`, schedules the next entry and returns what the action changed.
-    pub fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Changes {
+    /// Injects the action of script entry `index`, schedules the next entry and returns what the action changed. The
+    /// entry must be the `triggered_entry` or the `due_entry`.
+    pub(crate) fn run(&mut self, index: usize, simulation: &mut dyn Simulation) -> Changes {
         let tenures = simulation.facts().tenures().len();
         let mark = Mark { at: simulation.now(), event: simulation.event_count() };
         let changes = simulation.inject(Initiator::Script, &self.script[index].action);
         if let EntryState::Armed { .. } = self.states[index] {
-            self.armed -= 1;
+            self.armed.retain(|&armed| armed != index);
+        } else {
+            self.timed.pop();
         }
         self.states[index] = EntryState::Ran { at: simulation.now(), tenures };
         self.observe(&changes, simulation.now());
@@ -107,7 +117,7 @@ impl ScriptRunner {
     pub(crate) fn observe(&mut self, changes: &Changes, now: Micros) {
         if changes.leadership {
             self.last_change = now;
-            if self.armed > 0 {
+            if !self.armed.is_empty() {
                 self.update_next_due();
             }
         }
@@ -119,11 +129,12 @@ impl ScriptRunner {
         match entry.trigger {
             Trigger::At(..) => {}
             Trigger::After(low, high) => {
-                self.states[index] = EntryState::Due(previous.at.saturating_add(self.sample_time(index, low, high)));
+                let at = previous.at.saturating_add(self.sample_time(index, low, high));
+                self.timed.push(Reverse((at, index)));
             }
             Trigger::When(_) => {
                 self.states[index] = EntryState::Armed { since: previous };
-                self.armed += 1;
+                self.armed.insert(self.armed.partition_point(|&armed| armed < index), index);
             }
         }
     }
@@ -134,18 +145,20 @@ impl ScriptRunner {
         process_stream(self.seed, StreamKind::Script, index as u16).between(low, high)
     }
 
-    fn due_at(&self, index: usize) -> Micros {
+    /// When the waiting entry `index` is due, if it waits for the cluster to be quiet.
+    fn quiet_at(&self, index: usize) -> Option<Micros> {
         match (self.states[index], self.script[index].trigger) {
-            (EntryState::Due(at), _) => at,
             (EntryState::Armed { since }, Trigger::When(Condition::Quiet(duration))) => {
-                since.at.max(self.last_change).saturating_add(duration)
+                Some(since.at.max(self.last_change).saturating_add(duration))
             }
-            _ => NEVER,
+            _ => None,
         }
     }
 
     fn update_next_due(&mut self) {
-        self.next_due = (0..self.states.len()).map(|index| self.due_at(index)).min().unwrap_or(NEVER);
+        let quiet = self.armed.iter().filter_map(|&index| Some((self.quiet_at(index)?, index)));
+        let timed = self.timed.peek().map(|&Reverse(due)| due);
+        self.next_due = quiet.chain(timed).min().filter(|&(at, _)| at < Micros::MAX);
     }
 
     /// Number of leadership periods that had started when the last `at` or `when` entry before `index` ran, and the

@@ -5,7 +5,7 @@ use super::journal::FailoverRules;
 use super::legend::{self, LegendItem};
 use super::protocol::Protocol;
 use super::time::Micros;
-use super::{CoordinationState, Members, NodeSet, ProcessId, Replica, VoterChange, WorldView, WritePath};
+use super::{CoordinationState, LogEntry, LogExtent, Members, NodeSet, ProcessId, VoterChange, WorldView, WritePath};
 
 /// Describes a protocol's processes for display. Called only on demand, and never affects a run.
 ///
@@ -19,6 +19,16 @@ pub trait Inspect<P: Protocol = Self> {
 
     /// Adds what holds for the whole cluster to the `inspection` of any process, running or crashed.
     fn inspect_cluster(_settings: &P::Settings, _checker: &P::Checker, _inspection: &mut Inspection) {}
+
+    /// How far a node's replicated log reaches, or `None` if it keeps none. `process` is `None` while the node is down.
+    fn log_extent(_process: Option<&P>, _disk: &P::Disk) -> Option<LogExtent> {
+        None
+    }
+
+    /// The entry of that log at `position`, counted from 0. Like `log_extent`, it must not walk the log.
+    fn log_entry(_process: Option<&P>, _disk: &P::Disk, _position: usize) -> Option<LogEntry> {
+        None
+    }
 
     /// The local times at which this process last heard from the leader and at which its lease or session expires, if
     /// it tracks them.
@@ -239,11 +249,8 @@ pub struct Inspection {
     /// `World`.
     pub leader_expiry: Option<(Micros, Micros)>,
     pub vote: Option<CastVote>,
-    pub replica: Option<Replica>,
-    /// The first position of the log that the caller needs, counted from 0.
-    pub wanted_from: usize,
-    /// How many entries the protocol has therefore left out of `replica`. It shortens its other lists of entries too.
-    pub skipped_entries: usize,
+    /// The most log entries that a row lists.
+    pub listed_entries: usize,
     /// The latest log entries, oldest first. `log_start` is the log index of the first one.
     pub log: Vec<LogCell>,
     pub log_start: u64,
@@ -300,10 +307,15 @@ impl Inspection {
         self.add_row("learners", node_list(members.learners));
     }
 
-    /// Sets `log_end` and adds a row with the term of each entry on disk.
-    pub(crate) fn set_stored_log(&mut self, terms: Vec<u64>) {
-        self.log_end = terms.last().map(|&term| LogEnd { term, length: terms.len() });
-        self.add_durable_row("log", DisplayValue::Numbers(terms));
+    /// A row's value with one number for each of the latest `entries`.
+    pub(crate) fn list_latest<T>(&self, entries: &[T], number: impl Fn(&T) -> u64) -> DisplayValue {
+        DisplayValue::Numbers(entries[entries.len().saturating_sub(self.listed_entries)..].iter().map(number).collect())
+    }
+
+    /// Sets `log_end` and adds a row with the terms of the `entries` on disk.
+    pub(crate) fn set_stored_log<T>(&mut self, entries: &[T], term: impl Fn(&T) -> u64) {
+        self.log_end = entries.last().map(|last| LogEnd { term: term(last), length: entries.len() });
+        self.add_durable_row("log", self.list_latest(entries, term));
     }
 
     /// Adds an inspector row that shows a piece of state stored on disk.

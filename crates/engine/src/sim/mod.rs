@@ -81,8 +81,8 @@ pub use network::delay_and_loss::{Network, NetworkConfig, NetworkTransport, link
 pub use network::in_flight::{Flight, FlightState, MessageCounts};
 pub use network::tcp::MAX_TCP_BACKLOG;
 pub use note::{Note, NoteKind};
-pub use read::{DiskState, LastStep, Node, Work};
-pub use replica::{LogEntry, LogKind, Replica, VoterChange};
+pub use read::{DiskState, LastStep, Log, Node, Work};
+pub use replica::{LogEntry, LogExtent, LogKind, VoterChange};
 pub use replication::{DatabaseReplica, DatabaseStatus, Exclusion, Promotion, Replication, WalPosition};
 pub use request::{AdminCommand, ELECTION_ONLY_REASONS, Request, RequestId, Response, ShortText};
 pub use rng::Pcg;

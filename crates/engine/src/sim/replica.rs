@@ -1,13 +1,16 @@
-//! What a node reveals about its replicated log and its voter lists, for the board on the stage.
+//! What a node reveals about its replicated log and its voter lists.
 
 use super::cluster::term_and_role::Term;
 use super::{NodeSet, ShortText};
 
-/// A node's whole copy of the replicated log, from index 1.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Replica {
+/// How far a node's copy of the replicated log reaches.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LogExtent {
     pub kind: LogKind,
-    pub entries: Vec<LogEntry>,
+    /// The number of entries from index 1, including those in a snapshot.
+    pub length: usize,
+    /// How many entries from the start the node knows to be committed. Paxos may know of later ones, after a gap.
+    pub committed: usize,
 }
 
 /// What a log consists of, which also decides how its leader is chosen.
@@ -40,6 +43,9 @@ impl LogEntry {
         (number != 0).then(|| ShortText::from_u64(number))
     }
 }
+
+/// What tells apart the entries at one position of the log.
+pub(crate) type EntryIdentity = (Option<Term>, Option<ShortText>);
 
 /// A change of the voters that a node doesn't know to be committed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -11,7 +11,12 @@ use super::legend::LegendItem;
 use super::network::message::MessageKind;
 use super::protocol::ElectionRequirements;
 use super::time::Micros;
-use super::{DisableableRule, Field, InvariantStatus, Members, NodeSet, ProcessId, Replication, Value, WritePath};
+use super::{
+    DisableableRule, Field, InvariantStatus, LogEntry, LogExtent, Members, NodeSet, ProcessId, Replication, Value,
+    WritePath,
+};
+
+const LISTED_ENTRIES: usize = 32;
 
 /// Keeps the kernel private to the engine.
 pub(crate) trait HasKernel {
@@ -19,6 +24,10 @@ pub(crate) trait HasKernel {
     fn history_mut(&mut self) -> &mut History;
     /// Follow this with `enable_history` and `restart`.
     fn track_transitions(&mut self);
+    fn log_extent(&self, slot: usize) -> Option<LogExtent>;
+    fn log_entry(&self, slot: usize, position: usize) -> Option<LogEntry>;
+    /// Rows that list log entries have only the latest `listed_entries`.
+    fn inspect_listing(&self, process: ProcessId, listed_entries: usize) -> Inspection;
 }
 
 /// A simulated cluster that runs any algorithm.
@@ -41,12 +50,14 @@ pub trait Simulation: std::any::Any + HasKernel {
     /// Applies a fault or another action, such as a crash or a heal, at the current time. If it can't be applied, as
     /// when no node fits its target, the history records an [`ActionFailed`](super::EventKind::ActionFailed) event.
     fn inject(&mut self, initiator: Initiator, fault: &Fault) -> Changes;
-    /// A snapshot of one process for display.
+    /// A snapshot of one process for display. Its rows list only the latest log entries, so a long log costs no time.
     fn inspect(&self, process: ProcessId) -> Inspection {
-        self.inspect_from(process, 0)
+        self.inspect_listing(process, LISTED_ENTRIES)
     }
-    /// Like `inspect`, but may leave out the log before this position, so that a long log costs no time.
-    fn inspect_from(&self, process: ProcessId, position: usize) -> Inspection;
+    /// Like `inspect`, but its rows list the whole log.
+    fn inspect_in_full(&self, process: ProcessId) -> Inspection {
+        self.inspect_listing(process, usize::MAX)
+    }
     /// The algorithm's safety properties, each with its current verdict.
     fn invariants(&self) -> &[InvariantStatus];
     /// The replicas and their promotions, if the nodes are a replicated database.

@@ -164,12 +164,11 @@ fn each_step_down_adds_the_entries_that_were_committed_since_the_last_one() {
     let (mut sim, _) = cluster("algorithm: raft");
     for tenure in 1..=4 {
         let leader = sim.leader().unwrap();
-        let log = sim.inspect(leader).replica.unwrap();
+        let length = sim.node(leader).log().unwrap().len();
         sim.inject(Initiator::User, &Fault::TimeoutNow(Target::Follower));
         sim.run_until(sim.now() + 2 * SECOND);
-        let remembered = (0..log.entries.len()).filter(|&position| sim.facts().commits().contains(&log, position));
+        let log = sim.node(leader).log().unwrap();
+        let remembered = (0..length).filter(|&position| sim.facts().commits().contains(log, position));
         assert_eq!(remembered.count(), tenure);
     }
-    let tail = sim.inspect_from(sim.leader().unwrap(), usize::MAX);
-    assert_eq!((tail.skipped_entries, tail.replica.unwrap().entries.len()), (4, 1));
 }

@@ -33,7 +33,7 @@ pub fn state_at<T>(recording: &Recording, at: Micros, read: impl Fn(&dyn Simulat
 }
 
 fn log_lengths(sim: &dyn Simulation) -> Vec<usize> {
-    sim.nodes().map(|node| sim.inspect(node.id()).replica.expect("a log").entries.len()).collect()
+    sim.nodes().map(|node| node.log().expect("a log").len()).collect()
 }
 
 fn is_synchronizing(sim: &dyn Simulation) -> bool {

@@ -42,7 +42,7 @@ pub(super) fn process_fact(sim: &dyn Simulation, name: &str, key: &str) -> Optio
     if target == ProcessId::Store {
         return None;
     }
-    let inspection = sim.inspect(target);
+    let inspection = sim.inspect_in_full(target);
     let is_alive = !sim.node(target).is_down();
     match key {
         "status" => text(status_ids::status_id(sim.node(target).status()).into()),

@@ -21,7 +21,7 @@ impl NodeTable {
     /// The table for a run's current state. It omits the inspector rows in `omitted`, and columns that are empty.
     pub fn new(words: &Words, sim: &dyn Simulation, omitted: &[&str]) -> NodeTable {
         let nodes: Vec<ProcessId> = sim.topology().nodes().collect();
-        let inspections: Vec<Inspection> = nodes.iter().map(|&node| sim.inspect(node)).collect();
+        let inspections: Vec<Inspection> = nodes.iter().map(|&node| sim.inspect_in_full(node)).collect();
         let state = |(&node, inspection): (&ProcessId, &Inspection)| {
             // A Kafka broker may still believe that it is in sync after the controller has removed it from the ISR.
             let is_in_sync = matches!(&inspection.coordination, Some(CoordinationState::Partition { in_sync, .. }) if in_sync.contains(&node));

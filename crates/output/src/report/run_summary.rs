@@ -366,7 +366,7 @@ impl ProcessSummary {
         let process_key = if process.is_node() { "node" } else { "server" };
         let mut used_keys = vec![process_key, "status", "role", "title", "reign", "follows"];
         let mut state = Vec::new();
-        for row in simulation.inspect(process).rows {
+        for row in simulation.inspect_in_full(process).rows {
             if !used_keys.contains(&row.id) {
                 used_keys.push(row.id);
                 state.push((row.id, StateValue(row.value)));

@@ -169,7 +169,7 @@ mod tests {
         let scene = Scene::from_sim(sim.as_ref());
         let crashed = find_node(&scene, leader);
         assert_eq!((crashed.status, crashed.role_state.role), (Status::Down, Role::Follower));
-        let log_length = |sim: &dyn Simulation| sim.inspect(leader).replica.map(|replica| replica.entries.len());
+        let log_length = |sim: &dyn Simulation| sim.node(leader).log().map(|log| log.len());
         assert_eq!(log_length(sim.as_ref()), Some(1), "the log is on disk");
         assert_eq!(scene.rings[sim.topology().slot(leader)], None);
         sim.inject(Initiator::User, &Fault::Wipe(Target::Process(leader)));

@@ -19,10 +19,11 @@ use conclave_engine::sim::legend::LegendItem;
 use conclave_engine::sim::network::message::MessageKind;
 use conclave_engine::sim::{
     ClusterLabels, CoordinationState, DatabaseStatus, Inspection, Members, Micros, ProcessId, ServerRank,
-    ServiceQuorum, Simulation, Status, TimerProgress,
+    ServiceQuorum, ShortText, Simulation, Status, TimerProgress,
 };
 use conclave_text::Names;
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// What a coordination service keeps on record.
@@ -87,7 +88,7 @@ pub struct StageState {
     pub(super) ranking: Option<Vec<ServerRank>>,
     pub(super) members: Members,
     /// The log index and the value of each acknowledged write that is lost.
-    pub(super) lost_writes: Vec<(u64, u64)>,
+    pub(super) lost_writes: Vec<(u64, ShortText)>,
     pub(super) has_disabled_rules: bool,
     pub(super) is_ring: bool,
     pub(super) needs_majority: bool,
@@ -128,7 +129,14 @@ impl StageState {
     pub fn from_inspections(sim: &dyn Simulation, inspections: &[Inspection]) -> StageState {
         let scene = Scene::from_inspections(sim, inspections);
         let has_terms = sim.has_terms();
-        let facts = |((process, inspection), node)| node_facts(sim, process, inspection, node);
+        let felt_losses = sim.clients().lost_writes().filter(|&(id, ..)| sim.facts().reaches_client(id));
+        let lost_writes: Vec<_> =
+            felt_losses.map(|(_, index, (_, value))| (index, ShortText::from_u64(value))).collect();
+        let sorted_losses = BTreeSet::from_iter(lost_writes.iter().copied());
+        let facts = |((process, inspection), node)| NodeFacts {
+            board: BoardFacts::new(sim, process, inspection, &sorted_losses),
+            ..node_facts(sim, process, inspection, node)
+        };
         let service = inspections.get(usize::from(sim.topology().nodes)).map(|server| match &server.coordination {
             Some(CoordinationState::Lease { .. }) => ServiceKind::Lease,
             Some(CoordinationState::Partition { in_sync, elr, .. }) => {
@@ -155,12 +163,7 @@ impl StageState {
             is_ring: inspections.iter().any(|inspection| inspection.ring.is_some()),
             needs_majority: sim.requires_majority(),
             members: sim.members(),
-            lost_writes: sim
-                .clients()
-                .lost_writes()
-                .filter(|&(id, ..)| sim.facts().reaches_client(id))
-                .map(|(_, index, (_, value))| (index, value))
-                .collect(),
+            lost_writes,
             has_disabled_rules: sim.disabled_rules() != 0,
             has_terms,
             kinds: sim.message_kinds(),
@@ -204,7 +207,7 @@ impl StageState {
 
     /// Whether the log layer is on and the nodes have something to show in it.
     pub(crate) fn has_board(&self, layers: Layers) -> bool {
-        layers.shows(StageLayer::Log) && self.facts.first().is_some_and(|facts| facts.board.replica.is_some())
+        layers.shows(StageLayer::Log) && self.facts.first().is_some_and(|facts| facts.board.log.is_some())
     }
 
     /// Whether the stage has a card below the cluster, for the store or for the results of a system.
@@ -282,7 +285,6 @@ fn node_facts(sim: &dyn Simulation, process: ProcessId, inspection: &Inspection,
             && sim.node(process).is_leader()
             && sim.facts().writability().is_some_and(|it| it.leader == Some(process) && !it.can_commit()),
         crashed_as_leader: is_down && sim.node(process).stopped_as_leader(),
-        board: BoardFacts::new(sim, process, inspection),
         store_cut: (sim.network().is_cut(process, ProcessId::Store), sim.network().is_cut(ProcessId::Store, process)),
         ..NodeFacts::default()
     }

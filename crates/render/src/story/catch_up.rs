@@ -46,11 +46,12 @@ fn reachable_logs(sim: &dyn Simulation) -> Vec<Progress> {
     let Some(leader) = sim.leader() else { return Vec::new() };
     let controller = sim.service_record();
     let progress = |node: ProcessId| {
-        let entries = sim.inspect(node).replica?.entries;
+        let log = sim.node(node).log()?;
+        let after_gap = (log.committed_len()..log.committed_end()).filter_map(|position| log.get(position));
         Some(Progress {
-            length: entries.len(),
-            committed: entries.iter().filter(|entry| entry.is_committed).count(),
-            pending_term: entries.last().filter(|entry| !entry.is_committed).and_then(|entry| entry.term),
+            length: log.len(),
+            committed: log.committed_len() + after_gap.filter(|entry| entry.is_committed).count(),
+            pending_term: log.last().filter(|entry| !entry.is_committed).and_then(|entry| entry.term),
             is_in_sync: matches!(&controller, Some(CoordinationState::Partition { in_sync, .. }) if in_sync.contains(&node)),
         })
     };

@@ -117,7 +117,7 @@ pub fn draw_numbered_overview(scene: &TimelineScene<'_>) -> DisplayList {
     if scene.layout.knots.is_empty() || is_between_steps(scene.sim) {
         return list;
     }
-    if matches!(scene.sim.accounts().entries().last(), Some(Entry::Action(_))) {
+    if matches!(scene.sim.accounts().latest_entry(), Some(Entry::Action(_))) {
         note_scale(scene, &mut list);
     } else if let Some(stall) = scene.sim.accounts().current_stall() {
         number_stall(scene, stall, &mut list);

@@ -122,7 +122,7 @@ fn a_figure_ends_after_its_logs_have_caught_up() {
         let player =
             player_at(&recording, Story::plan(&recording, None, None).expect("a story").span().to).expect("a run");
         for node in player.sim().topology().nodes() {
-            let log = player.sim().inspect(node).replica.expect("a log").entries;
+            let log = Vec::from_iter(player.sim().node(node).log().expect("a log").entries());
             assert!(log.iter().any(|entry| entry.value.is_some() && entry.is_committed), "{node} in {fields}");
         }
     }

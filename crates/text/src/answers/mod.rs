@@ -29,7 +29,7 @@ const MAX_LISTED_VALUES: usize = 3;
 /// The headline of a run, with the account of its latest action.
 pub fn answer(words: &Words, sim: &dyn Simulation) -> Headline {
     let mut headline = headline(words, sim);
-    let Some(entry) = sim.accounts().entries().pop() else { return headline };
+    let Some(entry) = sim.accounts().latest_entry() else { return headline };
     let is_store_news = headline.severity >= Severity::Corruption || recent_fenced_write(sim).is_some();
     let mut keeps_title = is_store_news || headline.severity == Severity::SplitBrain;
     let mut account = match &entry {

@@ -137,7 +137,7 @@ fn status_badge(words: &Words, sim: &dyn Simulation, process: ProcessId) -> (&'s
 }
 
 fn node_details(words: &Words, sim: &dyn Simulation, process: ProcessId) -> Vec<DetailRow> {
-    let inspection = sim.inspect(process);
+    let inspection = sim.inspect_in_full(process);
     let mut details = Vec::new();
     if let Some(ring) = inspection.timer_progress {
         let timer = sim.timer_names().get(usize::from(ring.timer)).copied().unwrap_or("timer");

@@ -72,7 +72,7 @@ pub fn NodeTable(session: Session) -> impl IntoView {
 
 fn node_rows(words: &Words, sim: &dyn Simulation) -> Vec<NodeRow> {
     let row = |process| {
-        let inspection = sim.inspect(process);
+        let inspection = sim.inspect_in_full(process);
         let role_state = sim.node(process).role_state();
         let state = match sim.node(process).status() {
             Status::Down => t!("panel-crashed").into(),

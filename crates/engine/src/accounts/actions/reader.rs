@@ -78,12 +78,10 @@ impl ActionLog {
             began = last.began;
         }
         let situation = Situation::of(sim);
-        let request = sim.clients().all().map(|(id, it)| (id, it.invoked.1));
-        let first_request = || request.skip_while(|&(_, event)| event < began.event).map(|(id, _)| id).next();
         let effect = match action.fault {
             _ if is_refused => Effect::Refused(step.reason),
             _ if kind == ActionKind::Request => {
-                let Some(first) = first_request() else { return };
+                let Some(first) = sim.clients().first_since(began.event) else { return };
                 self.follow_request(sim, &action.fault, first)
             }
             _ if let Some(recovery) = Recovery::begin(sim, &actions, &situation) => Effect::Recovery(recovery),

@@ -139,18 +139,25 @@ fn has_caught_up(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bo
     }
     match sim.service_record() {
         Some(CoordinationState::Partition { in_sync, .. }) if !in_sync.contains(&node) => false,
-        _ => missing_entries(sim, node, leader) == 0,
+        _ => has_committed_entries(sim, node, leader),
     }
 }
 
-/// How many of the leader's committed entries `node` doesn't have.
-fn missing_entries(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> usize {
-    let Some((own, led)) = sim.inspect(node).replica.zip(sim.inspect(leader).replica) else { return 0 };
+/// Whether `node` has all of the leader's committed entries.
+fn has_committed_entries(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bool {
+    let Some((own, led)) = sim.node(node).log().zip(sim.node(leader).log()) else { return true };
     // Paxos proposes a slot's value again in later ballots.
-    let is_same = |a: &LogEntry, b: &LogEntry| match led.kind {
+    let is_same = |a: LogEntry, b: LogEntry| match led.kind() {
         LogKind::Slots => a.value == b.value && (a.term.is_some() || a.is_committed),
         _ => (a.term, a.value) == (b.term, b.value),
     };
-    let committed = led.entries.iter().enumerate().filter(|(_, entry)| entry.is_committed);
-    committed.filter(|&(position, entry)| !own.entries.get(position).is_some_and(|it| is_same(it, entry))).count()
+    let has_entry = |position| {
+        let committed = led.get(position).filter(|entry| entry.is_committed);
+        committed.is_none_or(|entry| own.get(position).is_some_and(|it| is_same(it, entry)))
+    };
+    // The first entry that the logs aren't known to share, or else the last committed one, usually decides.
+    let common = own.known_common_len(led);
+    has_entry(common)
+        && (common..led.committed_len()).rev().all(has_entry)
+        && (led.committed_len()..led.committed_end()).all(has_entry)
 }

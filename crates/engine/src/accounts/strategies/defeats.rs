@@ -71,7 +71,7 @@ pub fn find_past_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat,
 }
 
 fn stale_log(sim: &dyn Simulation, candidacy: &Candidacy) -> Option<Defeat> {
-    let last_term = |node| sim.inspect_from(node, usize::MAX).log_end.map(|end| end.term);
+    let last_term = |node| sim.inspect(node).log_end.map(|end| end.term);
     let voters = Some(refusers(candidacy, STALE_LOG)).filter(|it| !it.is_empty())?;
     Some(Defeat::StaleLog { voters, by_term: voters.nodes().all(|it| last_term(it) > last_term(candidacy.node)) })
 }

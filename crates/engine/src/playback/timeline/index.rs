@@ -6,7 +6,7 @@ use super::messages::{Messages, Segment};
 use super::traffic::Traffic;
 use super::write_outages::PlayedWriteOutages;
 use crate::sim::{
-    Action, ClientHistory, Event, EventId, EventKind, Flight, FlightState, Kernel, Simulation, StaleRead,
+    Action, ClientHistory, Event, EventId, EventKind, Flight, FlightState, Kernel, RequestId, Simulation, StaleRead,
     check_linearizability,
 };
 use std::cell::OnceCell;
@@ -30,6 +30,10 @@ pub struct TimelineIndex {
     pub clients: ClientHistory,
     /// Whether this index's copy of the client request history is out of date and must be refreshed.
     clients_changed: bool,
+    /// The requests that have been answered since the last refresh.
+    answered: Vec<RequestId>,
+    /// Whether a rewind, a crash or a lost write may have changed other requests too.
+    needs_all_clients: bool,
     stale_reads: OnceCell<Vec<StaleRead>>,
 }
 
@@ -44,6 +48,7 @@ impl TimelineIndex {
         }
         let kernel = simulation.kernel();
         self.lanes.ensure_slots(kernel.topology.slot_count());
+        self.needs_all_clients |= self.next_event < history.first();
         let mut first_action = None;
         for id in self.next_event.max(history.first())..end {
             if let Some(event) = history.event(id) {
@@ -57,7 +62,12 @@ impl TimelineIndex {
         self.failovers.update(simulation);
         self.write_outages.update(simulation);
         if std::mem::take(&mut self.clients_changed) {
-            self.clients = kernel.clients.clone();
+            if std::mem::take(&mut self.needs_all_clients) {
+                self.clients = kernel.clients.clone();
+            } else {
+                self.clients.catch_up(&kernel.clients, &self.answered);
+            }
+            self.answered.clear();
             self.stale_reads = OnceCell::new();
         }
         if let Some(first) = first_action {
@@ -73,6 +83,7 @@ impl TimelineIndex {
     pub fn truncate(&mut self, event: EventId) {
         self.next_event = self.next_event.min(event);
         self.clients_changed = true;
+        self.needs_all_clients = true;
         self.lanes.truncate(event);
         self.failovers.truncate(event);
         self.write_outages.truncate(event);
@@ -112,7 +123,15 @@ impl TimelineIndex {
                     self.messages.finish(sent_event, event);
                 }
             }
-            EventKind::ClientRequest { .. } | EventKind::ClientResponse { .. } => self.clients_changed = true,
+            EventKind::ClientRequest { .. } => self.clients_changed = true,
+            EventKind::ClientResponse { id, .. } => {
+                self.clients_changed = true;
+                self.answered.push(id);
+            }
+            EventKind::Crashed | EventKind::WriteLost { .. } | EventKind::WriteRecovered { .. } => {
+                self.needs_all_clients = true;
+                self.lanes.record(simulation, event);
+            }
             _ => self.lanes.record(simulation, event),
         }
     }

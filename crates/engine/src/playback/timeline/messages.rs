@@ -125,7 +125,7 @@ impl Messages {
             EventKind::Lost { reason, .. } => DeliveryState::Lost(reason),
             _ => DeliveryState::Delivered,
         };
-        let has_room = self.count_copies(index) < MAX_COPIES;
+        let has_room = self.list[index].state == DeliveryState::InFlight || self.count_copies(index) < MAX_COPIES;
         let segment = &mut self.list[index];
         match segment.state {
             // The process has resumed, so the original arrival time stays.

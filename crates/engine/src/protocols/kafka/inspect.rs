@@ -11,7 +11,7 @@ use crate::sim::legend::{HEARTBEAT, LegendItem, LegendSymbol, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
-    CoordinationState, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Micros, ProcessId, Replica,
+    CoordinationState, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogExtent, LogKind, Micros, ProcessId,
     WorldView, WritePath,
 };
 
@@ -32,6 +32,20 @@ impl Inspect for Process {
         } else {
             inspect_log(disk, 0, inspection);
         }
+    }
+
+    fn log_extent(process: Option<&Process>, disk: &Disk) -> Option<LogExtent> {
+        Some(LogExtent { kind: LogKind::Records, length: disk.log.len(), committed: high_watermark(process) })
+    }
+
+    fn log_entry(process: Option<&Process>, disk: &Disk, position: usize) -> Option<LogEntry> {
+        let entry = disk.log.get(position)?;
+        Some(LogEntry {
+            term: Some(Term::new(entry.epoch.into())),
+            is_committed: position < high_watermark(process),
+            changes_members: false,
+            value: LogEntry::unpack(entry.value),
+        })
     }
 
     fn leader_expiry(&self, settings: &KafkaSettings) -> Option<(Micros, Micros)> {
@@ -58,6 +72,10 @@ impl Inspect for Process {
     fn failover_rules(settings: &KafkaSettings) -> FailoverRules {
         super::detection::rules(settings)
     }
+}
+
+fn high_watermark(process: Option<&Process>) -> usize {
+    if let Some(Process::Broker(broker)) = process { broker.high_watermark as usize } else { 0 }
 }
 
 fn inspect_broker(broker: &Broker, disk: &Disk, inspection: &mut Inspection) {
@@ -97,15 +115,7 @@ fn add_partition_rows(partition: &PartitionState, inspection: &mut Inspection) {
 }
 
 fn inspect_log(disk: &Disk, high_watermark: u32, inspection: &mut Inspection) {
-    inspection.set_stored_log(disk.log.iter().map(|entry| entry.epoch.into()).collect());
-    let entry = |(offset, entry): (usize, &Entry)| LogEntry {
-        term: Some(Term::new(entry.epoch.into())),
-        is_committed: offset < high_watermark as usize,
-        changes_members: false,
-        value: LogEntry::unpack(entry.value),
-    };
-    let entries = disk.log.iter().enumerate().map(entry).collect();
-    inspection.replica = Some(Replica { kind: LogKind::Records, entries });
+    inspection.set_stored_log(&disk.log, |entry| entry.epoch.into());
     let start = disk.log.len().saturating_sub(MAX_LOG_CELLS);
     inspection.log_start = start as u64 + 1;
     let cell = |(index, entry): (usize, &Entry)| LogCell {

@@ -89,10 +89,14 @@ impl Paxos {
         }
         self.promised = self.promised.max(ballot);
         self.accepted.insert(slot, acceptance);
+        match value.voters() {
+            Some(voters) => self.accepted_voters.insert(slot, voters),
+            None => self.accepted_voters.remove(&slot),
+        };
         let write_id = fx.persist(PaxosRecord::Accepted { slot, ballot, value });
         self.last_write = Some(write_id);
         if fx.settings.mode == Mode::SingleDecree || self.ballot() == Some(ballot) {
-            self.own_replies.push((write_id, OwnReply::Accepted { ballot, slot, value }));
+            self.own_replies.push_back((write_id, OwnReply::Accepted { ballot, slot, value }));
         }
     }
 

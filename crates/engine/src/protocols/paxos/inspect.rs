@@ -3,7 +3,6 @@
 use super::disk::{Acceptance, PaxosDisk};
 use super::invariants::Invariants;
 use super::leader::Leader;
-use super::membership::latest_voters;
 use super::message::{ACCEPT, ACCEPTED};
 use super::process::{Paxos, PaxosTimer, Phase};
 use super::rule_switches::Switch;
@@ -15,8 +14,8 @@ use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, REPLY, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer;
 use crate::sim::{
-    AcceptorState, DisplayValue, Inspect, Inspection, InspectorRow, LogCell, LogEntry, LogKind, NodeSet, ProcessId,
-    QuorumCount, QuorumKind, Replica, VoterChange, VoterStatus, WorldView, WritePath,
+    AcceptorState, DisplayValue, Inspect, Inspection, InspectorRow, LogCell, LogEntry, LogExtent, LogKind, NodeSet,
+    ProcessId, QuorumCount, QuorumKind, VoterChange, VoterStatus, WorldView, WritePath,
 };
 use std::collections::BTreeMap;
 
@@ -32,7 +31,7 @@ impl Inspect for Paxos {
         inspection.add_row("commit", DisplayValue::Number(self.chosen_up_to()));
         inspection.add_row("chosen", format_values(&self.chosen));
         let members = self.membership();
-        if members.voters.len() < self.votes.len() || latest_voters(&self.chosen).is_some() {
+        if members.voters.len() < self.votes.len() || self.has_chosen_voters {
             inspection.set_members(members);
         }
         if let Some((_, value)) = self.pending_write {
@@ -40,8 +39,8 @@ impl Inspect for Paxos {
         }
         if let Phase::Leading(leader) = &self.phase {
             inspection.add_row("next", DisplayValue::Number(leader.next_slot));
-            let open_slots = leader.proposals.iter().map(|proposal| proposal.slot).collect();
-            inspection.add_row("open", DisplayValue::Numbers(open_slots));
+            let open_slots = leader.proposals.iter().take(inspection.listed_entries).map(|proposal| proposal.slot);
+            inspection.add_row("open", DisplayValue::Numbers(open_slots.collect()));
         }
         if let Some(leader) = self.lease_holder {
             inspection.add_row("granted", DisplayValue::Process(leader));
@@ -56,9 +55,7 @@ impl Inspect for Paxos {
             _ => None,
         };
         inspection.acceptor = Some(AcceptorState { wants, proposing, ..acceptor });
-        inspection.replica = Some(replica(&self.accepted, &self.chosen, &self.chosen_after_gap));
-        let mut open = self.accepted.range(self.chosen_up_to() + 1..).map(|(_, acceptance)| acceptance.value);
-        let next_voters = open.find_map(Value::voters).filter(|&voters| voters != members.voters);
+        let next_voters = self.pending_voter_sets().next().filter(|&voters| voters != members.voters);
         inspection.voter_change = next_voters.map(|new| VoterChange { old: members.voters, new });
     }
 
@@ -69,7 +66,27 @@ impl Inspect for Paxos {
         inspection.add_durable_row("chosen", format_values(&disk.chosen));
         disk.add_rows(inspection);
         inspection.acceptor = Some(disk.acceptor_state(disk.promised, &disk.accepted, &disk.chosen));
-        inspection.replica = Some(replica(&disk.accepted, &disk.chosen, &BTreeMap::new()));
+    }
+
+    fn log_extent(node: Option<&Paxos>, disk: &PaxosDisk) -> Option<LogExtent> {
+        let KnownSlots { accepted, chosen, chosen_later } = KnownSlots::of(node, disk);
+        let ends = [accepted.keys().next_back(), chosen_later.and_then(|later| later.keys().next_back())];
+        let length = ends.into_iter().flatten().fold(chosen.len(), |length, &slot| length.max(slot as usize));
+        Some(LogExtent { kind: LogKind::Slots, length, committed: chosen.len() })
+    }
+
+    fn log_entry(node: Option<&Paxos>, disk: &PaxosDisk, position: usize) -> Option<LogEntry> {
+        let KnownSlots { accepted, chosen, chosen_later } = KnownSlots::of(node, disk);
+        let slot = position as Slot + 1;
+        let learned = chosen.get(position).or_else(|| chosen_later?.get(&slot)).copied();
+        let own = accepted.get(&slot).filter(|own| learned.is_none_or(|value| value == own.value));
+        let value = learned.or(own.map(|own| own.value));
+        Some(LogEntry {
+            term: own.map(|own| own.ballot),
+            is_committed: learned.is_some(),
+            changes_members: value.and_then(Value::voters).is_some(),
+            value: value.and_then(|value| LogEntry::unpack(value.number())),
+        })
     }
 
     fn inspect_cluster(settings: &PaxosSettings, checker: &Invariants, inspection: &mut Inspection) {
@@ -199,9 +216,8 @@ impl PaxosDisk {
     }
 
     fn latest_acceptances(&self) -> String {
-        let is_visible =
-            |slot: &Slot| *slot + MAX_VISIBLE_SLOTS > self.accepted.keys().next_back().copied().unwrap_or(0);
-        let visible = self.accepted.iter().filter(|(slot, _)| is_visible(slot));
+        let last = self.accepted.keys().next_back().copied().unwrap_or(0);
+        let visible = self.accepted.range((last + 1).saturating_sub(MAX_VISIBLE_SLOTS)..);
         let text: Vec<String> =
             visible.map(|(slot, acceptance)| format!("{slot}: {} {}", acceptance.ballot, acceptance.value)).collect();
         text.join(", ")
@@ -247,20 +263,24 @@ fn add_slot_strip(slots: &BTreeMap<Slot, Acceptance>, is_chosen: impl Fn(Slot) -
     }
 }
 
-/// The log of a node that knows the values in `chosen` from slot 1 on, and those in `chosen_later` after a gap.
-fn replica(accepted: &BTreeMap<Slot, Acceptance>, chosen: &[Value], chosen_later: &BTreeMap<Slot, Value>) -> Replica {
-    let ends = [accepted.keys().next_back(), chosen_later.keys().next_back()];
-    let last = ends.into_iter().flatten().copied().fold(chosen.len() as Slot, Slot::max);
-    let entry = |slot: Slot| {
-        let learned = chosen.get(slot as usize - 1).or_else(|| chosen_later.get(&slot)).copied();
-        let own = accepted.get(&slot).filter(|own| learned.is_none_or(|value| value == own.value));
-        let value = learned.or(own.map(|own| own.value));
-        LogEntry {
-            term: own.map(|own| own.ballot),
-            is_committed: learned.is_some(),
-            changes_members: value.and_then(Value::voters).is_some(),
-            value: value.and_then(|value| LogEntry::unpack(value.number())),
+/// What a node knows about the slots of the log.
+struct KnownSlots<'a> {
+    accepted: &'a BTreeMap<Slot, Acceptance>,
+    /// The chosen values from slot 1 on.
+    chosen: &'a [Value],
+    /// The chosen values after a gap, which a crash erases.
+    chosen_later: Option<&'a BTreeMap<Slot, Value>>,
+}
+
+impl<'a> KnownSlots<'a> {
+    fn of(node: Option<&'a Paxos>, disk: &'a PaxosDisk) -> KnownSlots<'a> {
+        match node {
+            Some(node) => KnownSlots {
+                accepted: &node.accepted,
+                chosen: &node.chosen,
+                chosen_later: Some(&node.chosen_after_gap),
+            },
+            None => KnownSlots { accepted: &disk.accepted, chosen: &disk.chosen, chosen_later: None },
         }
-    };
-    Replica { kind: LogKind::Slots, entries: (1..=last).map(entry).collect() }
+    }
 }

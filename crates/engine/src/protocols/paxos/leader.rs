@@ -43,6 +43,7 @@ pub struct Leader {
     pub next_slot: Slot,
     /// The last log slot that this leader took over from earlier ballots when it was elected.
     pub last_inherited_slot: Slot,
+    /// In slot order.
     pub proposals: VecDeque<Proposal>,
     /// The nodes that replied to a heartbeat in the previous interval and in the current one.
     pub recently_active: [NodeSet; 2],
@@ -154,7 +155,7 @@ impl Paxos {
         if ballot != leader.ballot {
             return fx.ignore(Reason("accepts_another_ballot"));
         }
-        let Some(index) = leader.proposals.iter().position(|proposal| proposal.slot == slot) else {
+        let Ok(index) = leader.proposals.binary_search_by_key(&slot, |proposal| proposal.slot) else {
             return fx.ignore(Reason("already_chosen"));
         };
         leader.proposals[index].accepts.insert(from);
@@ -210,7 +211,7 @@ impl Paxos {
         leader.recently_active = [leader.recently_active[1], NodeSet::default()];
         self.last_heartbeat = self.last_heartbeat.max((ballot, seq));
         fx.broadcast(&PaxosMessage::Heartbeat { ballot, seq, chosen });
-        let overdue = leader.proposals.iter().filter(|proposal| proposal.heartbeat_seq + 2 <= seq);
+        let overdue = leader.proposals.iter().take_while(|proposal| proposal.heartbeat_seq + 2 <= seq);
         for proposal in overdue.take(MAX_RETRIES_PER_HEARTBEAT) {
             let retry = PaxosMessage::Accept { ballot, slot: proposal.slot, value: proposal.value, chosen };
             for peer in fx.peers().filter(|&peer| !proposal.accepts.contains(peer)) {

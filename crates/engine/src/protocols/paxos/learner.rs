@@ -76,7 +76,10 @@ impl Paxos {
 
     fn append_chosen(&mut self, value: Value, fx: &mut Fx<'_>) {
         self.chosen.push(value);
-        self.voters = value.voters().unwrap_or(self.voters);
+        if let Some(voters) = value.voters() {
+            self.voters = voters;
+            self.has_chosen_voters = true;
+        }
         // Nothing waits for this write, because a learner can relearn the value.
         fx.persist(PaxosRecord::Chosen(value));
     }

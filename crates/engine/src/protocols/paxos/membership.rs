@@ -21,8 +21,8 @@ pub(super) fn latest_voters(values: &[Value]) -> Option<NodeSet> {
 impl Paxos {
     /// The voter sets of the membership changes that this node has accepted beyond the part of the log known to be
     /// chosen.
-    fn pending_voter_sets(&self) -> impl Iterator<Item = NodeSet> {
-        self.accepted.range(self.chosen_up_to() + 1..).filter_map(|(_, acceptance)| acceptance.value.voters())
+    pub(super) fn pending_voter_sets(&self) -> impl Iterator<Item = NodeSet> {
+        self.accepted_voters.range(self.chosen_up_to() + 1..).map(|(_, &voters)| voters)
     }
 
     /// Whether `nodes` include a majority of the current voters and of every pending voter set.

@@ -16,7 +16,7 @@ use crate::sim::{
     AdminCommand, Effects, Members, MembershipChange, NodeSet, Note, ProcessId, Reason, Request, RequestId, Response,
     Rule, WriteDigest,
 };
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 pub(super) type Fx<'a> = Effects<'a, Paxos>;
 
@@ -62,9 +62,11 @@ pub struct Paxos {
     // Acceptor state.
     pub(super) promised: Ballot,
     pub(super) accepted: BTreeMap<Slot, Acceptance>,
+    /// The membership changes among `accepted`, so that counting a quorum doesn't search the open slots for them.
+    pub(super) accepted_voters: BTreeMap<Slot, NodeSet>,
     /// The latest disk write of a promise or acceptance. Replies wait until it is durable.
     pub(super) last_write: Option<WriteId>,
-    pub(super) own_replies: Vec<(WriteId, OwnReply)>,
+    pub(super) own_replies: VecDeque<(WriteId, OwnReply)>,
     /// The leader to which this acceptor granted a lease. Unknown after a restart, although the lease timer runs.
     pub(super) lease_holder: Option<ProcessId>,
     // Proposer state.
@@ -84,6 +86,8 @@ pub struct Paxos {
     pub(super) chosen: Vec<Value>,
     /// The voting nodes, after applying every membership change in `chosen`.
     pub(super) voters: NodeSet,
+    /// Whether `chosen` has a membership change.
+    pub(super) has_chosen_voters: bool,
     /// Chosen values that follow a gap in the log.
     pub(super) chosen_after_gap: BTreeMap<Slot, Value>,
     /// In single-decree mode, the latest acceptance received from each node.
@@ -179,14 +183,16 @@ impl Protocol for Paxos {
     const SUPPORTS_MEMBERSHIP_CHANGES: bool = true;
 
     fn on_start(disk: &PaxosDisk, fx: &mut Fx<'_>) -> Paxos {
+        let chosen_voters = latest_voters(&disk.chosen);
         let mut node = Paxos {
             me: fx.me,
             mode: fx.settings.mode,
             phase: Phase::Follower { leader: None },
             promised: disk.promised,
             accepted: disk.accepted.clone(),
+            accepted_voters: disk.accepted.iter().filter_map(|(&slot, it)| Some((slot, it.value.voters()?))).collect(),
             last_write: None,
-            own_replies: Vec::new(),
+            own_replies: VecDeque::new(),
             lease_holder: None,
             last_ballot_number: disk.last_ballot_number,
             highest_seen: disk.promised,
@@ -195,7 +201,8 @@ impl Protocol for Paxos {
             failed_attempts: 0,
             pending_write: None,
             chosen: disk.chosen.clone(),
-            voters: latest_voters(&disk.chosen).unwrap_or(initial_voters(fx.settings, fx.topology)),
+            voters: chosen_voters.unwrap_or(initial_voters(fx.settings, fx.topology)),
+            has_chosen_voters: chosen_voters.is_some(),
             chosen_after_gap: BTreeMap::new(),
             votes: vec![None; usize::from(fx.topology.nodes)],
         };
@@ -239,8 +246,8 @@ impl Protocol for Paxos {
     }
 
     fn on_persisted(&mut self, write_id: WriteId, fx: &mut Fx<'_>) {
-        while let Some(index) = self.own_replies.iter().position(|(required, _)| *required <= write_id) {
-            match self.own_replies.remove(index).1 {
+        while let Some((_, reply)) = self.own_replies.pop_front_if(|(required, _)| *required <= write_id) {
+            match reply {
                 OwnReply::Promise(ballot) => self.on_own_promise_saved(ballot, fx),
                 OwnReply::Accepted { ballot, slot, value } => self.on_accepted(self.me, ballot, slot, value, fx),
             }
@@ -335,6 +342,7 @@ impl Paxos {
         }
         if fx.settings.switches.contains(Switch::ForgetAccepted) {
             self.accepted.clear();
+            self.accepted_voters.clear();
         }
         if fx.settings.switches.contains(Switch::ForgetBallots) {
             (self.last_ballot_number, self.highest_seen) = (0, Ballot::default());

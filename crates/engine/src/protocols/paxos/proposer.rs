@@ -47,7 +47,7 @@ impl Paxos {
         self.promised = self.promised.max(ballot);
         let write_id = fx.persist(PaxosRecord::BallotUsed(ballot));
         self.last_write = Some(write_id);
-        self.own_replies.push((write_id, OwnReply::Promise(ballot)));
+        self.own_replies.push_back((write_id, OwnReply::Promise(ballot)));
         let first_slot = match fx.settings.mode {
             Mode::SingleDecree => SINGLE_DECREE_SLOT,
             Mode::Multi => self.chosen_up_to() + 1,

@@ -15,8 +15,8 @@ use crate::sim::legend::{LegendItem, REPLY, VOTING, message};
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
-    CastVote, CommitRule, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Members, ProcessId,
-    QuorumCount, QuorumKind, Replica, VoterChange, VoterStatus, WorldView, WritePath,
+    CastVote, CommitRule, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogExtent, LogKind, Members, ProcessId,
+    QuorumCount, QuorumKind, VoterChange, VoterStatus, WorldView, WritePath,
 };
 
 /// How many of the latest log entries are listed.
@@ -49,7 +49,7 @@ impl Inspect for Raft {
         if !self.is_fully_persisted() {
             inspection.add_row("term_in_memory", DisplayValue::Number(self.current_term));
             inspection.add_row("vote_in_memory", self.voted_for.map_or(DisplayValue::Empty, DisplayValue::Process));
-            inspection.add_row("log_in_memory", DisplayValue::Numbers(log_terms(&self.log, inspection)));
+            inspection.add_row("log_in_memory", log_terms(&self.log, inspection));
         }
         inspection.deciding = deciding_state(self.current_term, self.voted_for, log_terms(&self.log, inspection));
         inspection.deciding.push(("commit", DisplayValue::Number(self.commit_index)));
@@ -70,6 +70,22 @@ impl Inspect for Raft {
         inspection.deciding = deciding_state(disk.term, disk.vote, log_terms(&disk.log, inspection));
         add_log(&disk.log, 0, inspection);
         add_disk_rows(disk, inspection);
+    }
+
+    fn log_extent(raft: Option<&Raft>, disk: &Disk) -> Option<LogExtent> {
+        let (log, committed) = known_log(raft, disk);
+        Some(LogExtent { kind: LogKind::Entries, length: log.entries().len(), committed })
+    }
+
+    fn log_entry(raft: Option<&Raft>, disk: &Disk, position: usize) -> Option<LogEntry> {
+        let (log, committed) = known_log(raft, disk);
+        let entry = log.entries().get(position)?;
+        Some(LogEntry {
+            term: Some(Term::new(entry.term)),
+            is_committed: position < committed,
+            changes_members: matches!(entry.command, Command::Members(_)),
+            value: log.digest(position as u64 + 1).and_then(|(_, value)| LogEntry::unpack(value)),
+        })
     }
 
     fn write_path(view: &WorldView<'_, Raft>, _: &Invariants, node: ProcessId) -> Option<WritePath> {
@@ -115,29 +131,32 @@ impl Inspect for Raft {
     }
 }
 
+/// A server's log, and how many of its entries the server knows to be committed.
+fn known_log<'a>(raft: Option<&'a Raft>, disk: &'a Disk) -> (&'a Log, usize) {
+    let (log, commit_index) = raft.map_or((&disk.log, 0), |raft| (&raft.log, raft.commit_index));
+    (log, commit_index.max(log.snapshot_index()) as usize)
+}
+
 fn add_disk_rows(disk: &Disk, inspection: &mut Inspection) {
     inspection.add_durable_row("term", DisplayValue::Number(disk.term));
     inspection.add_durable_row("vote", disk.vote.map_or(DisplayValue::Empty, DisplayValue::Process));
-    let terms = log_terms(&disk.log, inspection);
-    inspection.set_stored_log(terms);
+    inspection.set_stored_log(entries_after_snapshot(&disk.log), |entry| entry.term);
     if disk.log.snapshot_index() > 0 {
         inspection.add_durable_row("snapshot", DisplayValue::Number(disk.log.snapshot_index()));
     }
 }
 
-fn deciding_state(term: u64, vote: Option<ProcessId>, terms: Vec<u64>) -> Vec<(&'static str, DisplayValue)> {
+fn deciding_state(term: u64, vote: Option<ProcessId>, terms: DisplayValue) -> Vec<(&'static str, DisplayValue)> {
     let vote = vote.map_or(DisplayValue::Empty, DisplayValue::Process);
-    vec![("term", DisplayValue::Number(term)), ("vote", vote), ("log", DisplayValue::Numbers(terms))]
+    vec![("term", DisplayValue::Number(term)), ("vote", vote), ("log", terms)]
 }
 
-/// How many entries are left out. The last one never is.
-fn skipped_entries(log: &Log, inspection: &Inspection) -> usize {
-    inspection.wanted_from.min(log.entries().len().saturating_sub(1))
+fn entries_after_snapshot(log: &Log) -> &[Entry] {
+    log.entries_after(log.snapshot_index(), usize::MAX)
 }
 
-fn log_terms(log: &Log, inspection: &Inspection) -> Vec<u64> {
-    let after = log.snapshot_index().max(skipped_entries(log, inspection) as u64);
-    log.entries_after(after, usize::MAX).iter().map(|entry| entry.term).collect()
+fn log_terms(log: &Log, inspection: &Inspection) -> DisplayValue {
+    inspection.list_latest(entries_after_snapshot(log), |entry| entry.term)
 }
 
 /// The change that the log's latest configuration makes to the voters, until it is committed.
@@ -150,16 +169,6 @@ fn uncommitted_change(raft: &Raft) -> Option<VoterChange> {
 }
 
 fn add_log(log: &Log, commit_index: u64, inspection: &mut Inspection) {
-    let entry = |(entry, index): (&Entry, u64)| LogEntry {
-        term: Some(Term::new(entry.term)),
-        is_committed: index <= commit_index.max(log.snapshot_index()),
-        changes_members: matches!(entry.command, Command::Members(_)),
-        value: log.digest(index).and_then(|(_, value)| LogEntry::unpack(value)),
-    };
-    let skipped = skipped_entries(log, inspection);
-    let entries = log.entries()[skipped..].iter().zip(skipped as u64 + 1..).map(entry).collect();
-    inspection.skipped_entries = skipped;
-    inspection.replica = Some(Replica { kind: LogKind::Entries, entries });
     let first = log.last_index().saturating_sub(MAX_VISIBLE_ENTRIES).max(log.snapshot_index()) + 1;
     inspection.log_start = first;
     let cell = |(entry, index): (&Entry, u64)| LogCell {

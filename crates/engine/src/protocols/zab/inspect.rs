@@ -15,8 +15,8 @@ use crate::sim::legend::{ELECTION_TIMER, HEARTBEAT, LegendItem, LegendSymbol, RE
 use crate::sim::network::message::Shape;
 use crate::sim::protocol::Timer as _;
 use crate::sim::{
-    CastVote, CommitRule, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogKind, Members, NodeSet, ProcessId,
-    QuorumCount, QuorumKind, Replica, ServerRank, SubtitleKind, Topology, VoterStatus, WorldView, WritePath,
+    CastVote, CommitRule, DisplayValue, Inspect, Inspection, LogCell, LogEntry, LogExtent, LogKind, Members, NodeSet,
+    ProcessId, QuorumCount, QuorumKind, ServerRank, SubtitleKind, Topology, VoterStatus, WorldView, WritePath,
 };
 
 /// Number of recent transactions that are listed for a server.
@@ -38,7 +38,6 @@ impl Inspect for Zab {
             inspection.set_members(members);
         }
         add_election_state(self, inspection);
-        inspection.replica = Some(replica(&self.disk, self.delivered));
         match &self.role {
             ServerRole::Looking(looking) => {
                 inspection.quorum = Some(quorum_tally(self));
@@ -95,7 +94,22 @@ impl Inspect for Zab {
     fn inspect_disk(disk: &Disk, inspection: &mut Inspection) {
         add_disk_rows(disk, inspection);
         add_disk_cells(disk, 0, inspection);
-        inspection.replica = Some(replica(disk, 0));
+    }
+
+    fn log_extent(server: Option<&Zab>, disk: &Disk) -> Option<LogExtent> {
+        let (history, committed) = known_history(server, disk);
+        Some(LogExtent { kind: LogKind::Transactions, length: history.len(), committed })
+    }
+
+    fn log_entry(server: Option<&Zab>, disk: &Disk, position: usize) -> Option<LogEntry> {
+        let (history, committed) = known_history(server, disk);
+        let txn = history.get(position)?;
+        Some(LogEntry {
+            term: Some(Term::new(txn.zxid.epoch.into())),
+            is_committed: position < committed,
+            changes_members: txn.voters().is_some(),
+            value: LogEntry::unpack(txn.client_value()),
+        })
     }
 
     fn legend(_: &ZabSettings) -> Vec<LegendItem> {
@@ -166,8 +180,7 @@ fn add_disk_rows(disk: &Disk, inspection: &mut Inspection) {
     inspection.add_durable_row("epoch", DisplayValue::Number(disk.current_epoch.into()));
     inspection.add_durable_row("accepted_epoch", DisplayValue::Number(disk.accepted_epoch.into()));
     inspection.add_durable_row("zxid", DisplayValue::Text(disk.last_zxid().to_string()));
-    let epochs = disk.history.iter().map(|txn| txn.zxid.epoch.into()).collect();
-    inspection.set_stored_log(epochs);
+    inspection.set_stored_log(&disk.history, |txn| txn.zxid.epoch.into());
     let (epoch, zxid) = (disk.current_epoch.into(), disk.last_zxid().to_string());
     inspection.deciding = vec![("epoch", DisplayValue::Number(epoch)), ("zxid", DisplayValue::Text(zxid))];
     inspection.add_durable_row("in_snapshot", DisplayValue::Number(disk.snapshot_len.into()));
@@ -253,12 +266,7 @@ fn add_disk_cells(disk: &Disk, delivered: usize, inspection: &mut Inspection) {
     inspection.log = disk.history.iter().enumerate().skip(start).map(cell).collect();
 }
 
-fn replica(disk: &Disk, delivered: usize) -> Replica {
-    let entry = |(index, txn): (usize, &Txn)| LogEntry {
-        term: Some(Term::new(txn.zxid.epoch.into())),
-        is_committed: index < delivered,
-        changes_members: txn.voters().is_some(),
-        value: LogEntry::unpack(txn.client_value()),
-    };
-    Replica { kind: LogKind::Transactions, entries: disk.history.iter().enumerate().map(entry).collect() }
+/// A server's transactions, and how many of them it has delivered.
+fn known_history<'a>(server: Option<&'a Zab>, disk: &'a Disk) -> (&'a [Txn], usize) {
+    server.map_or((&disk.history, 0), |server| (&server.disk.history, server.delivered))
 }

@@ -106,6 +106,25 @@ impl ClientHistory {
         (1..).zip(&self.requests)
     }
 
+    /// The first request that reached its node in `event` or later.
+    pub(crate) fn first_since(&self, event: EventId) -> Option<RequestId> {
+        let earlier = self.requests.partition_point(|request| request.invoked.1 < event);
+        (earlier < self.requests.len()).then_some(earlier as RequestId + 1)
+    }
+
+    /// Catches up with `source`, a later state of this history in which only new requests and the `answered` ones
+    /// differ.
+    pub(crate) fn catch_up(&mut self, source: &ClientHistory, answered: &[RequestId]) {
+        let mut requests = std::mem::take(&mut self.requests);
+        requests.extend_from_slice(&source.requests[requests.len()..]);
+        for &id in answered {
+            if let Some(request) = source.request(id) {
+                requests[id as usize - 1] = *request;
+            }
+        }
+        *self = ClientHistory { requests, ..*source };
+    }
+
     pub(crate) fn record_request(
         &mut self,
         at: (Micros, EventId),

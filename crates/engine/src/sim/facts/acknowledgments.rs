@@ -5,7 +5,7 @@ use crate::sim::network::message::Purpose;
 use crate::sim::{Event, EventKind, MessageRef};
 
 /// How far back a message is compared with earlier ones, so that the work per message is bounded.
-const MAX_SEARCHED_EVENTS: u64 = 4_000;
+const MAX_SEARCHED_EVENTS: usize = 4_000;
 
 /// # Acknowledgments
 impl Facts<'_> {
@@ -22,8 +22,9 @@ impl Facts<'_> {
         }
         let is_same_type =
             |other: MessageRef| (other.from, other.to, other.kind) == (message.from, message.to, message.kind);
-        let earlier = (sent.id.saturating_sub(MAX_SEARCHED_EVENTS)..sent.id).rev();
-        for event in earlier.map_while(|id| self.sim.history().event(id)) {
+        let history = self.sim.history();
+        let later_count = history.end().saturating_sub(sent.id) as usize;
+        for event in history.events().rev().skip(later_count).take(MAX_SEARCHED_EVENTS) {
             match event.kind {
                 EventKind::Delivered { message: other } if is_same_type(other) => {
                     return other.values != message.values;

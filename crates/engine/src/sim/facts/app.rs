@@ -193,16 +193,15 @@ impl AppFacts<'_> {
     fn committed_values(self) -> Vec<ShortText> {
         let sim = self.sim;
         let Some(leader) = sim.leader().or(sim.facts().last_elected()) else { return Vec::new() };
-        let Some(replica) = sim.inspect(leader).replica else {
+        let Some(log) = sim.node(leader).log() else {
             let writes = (1..).zip(&sim.kernel().database_writes);
             return writes
                 .filter(|&(index, _)| sim.has_database_write(leader, index))
                 .map(|(_, write)| write.1)
                 .collect();
         };
-        let entries = replica.entries.iter().enumerate();
-        let committed =
-            entries.filter(|&(at, entry)| entry.is_committed || sim.facts().commits().contains(&replica, at));
+        let entries = log.entries().enumerate();
+        let committed = entries.filter(|&(at, entry)| entry.is_committed || sim.facts().commits().contains(log, at));
         committed.filter_map(|(_, entry)| entry.value).collect()
     }
 

@@ -233,7 +233,7 @@ fn requested_votes(sim: &dyn Simulation, node: ProcessId) -> Option<QuorumKind> 
     if !sim.has_node_quorums() || !sim.message_kinds().iter().any(|kind| kind.has_purpose(Purpose::Candidacy)) {
         return None;
     }
-    let kind = sim.inspect_from(node, usize::MAX).quorum?.kind;
+    let kind = sim.inspect(node).quorum?.kind;
     matches!(kind, QuorumKind::Votes | QuorumKind::PreVotes | QuorumKind::Promises).then_some(kind)
 }
 

@@ -138,10 +138,9 @@ impl RecordedFacts {
             let earlier_step_downs = self.step_downs.len();
             if before.role == Role::Leader && after.role != Role::Leader && kernel.statuses[slot] != Status::Down {
                 self.step_downs.push(StepDown::new(sim, &self.step, node, before.term));
-                // Only a violation can replace an entry that is already known to be committed.
-                let known = if self.violations.is_empty() { self.commits.known_prefix() } else { 0 };
-                let inspection = sim.inspect_from(node, known);
-                self.commits.remember(inspection.replica.as_ref(), inspection.skipped_entries);
+                if let Some(log) = sim.node(node).log() {
+                    self.commits.remember(log);
+                }
             }
             self.candidate_transitions += u64::from(before != after && after.role == Role::Candidate);
             if before != after || self.step.process == Some(node) {

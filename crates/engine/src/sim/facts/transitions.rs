@@ -1,7 +1,6 @@
 //! The moments that a script or a caption can wait for, each with the process that it happened to.
 
 use super::Facts;
-use super::commits::is_same_log;
 use super::loss_detector::LossDetector;
 use crate::sim::journal::Mark;
 use crate::sim::system::app::outages::OutageCount;
@@ -61,7 +60,7 @@ impl TransitionKind {
 
     /// Whether it means anything in this cluster.
     pub fn applies_to(self, sim: &dyn Simulation) -> bool {
-        let has_logs = || sim.nodes().any(|node| sim.inspect(node.id()).replica.is_some());
+        let has_logs = || sim.nodes().any(|node| node.log().is_some());
         match self {
             TransitionKind::Detected | TransitionKind::StepsDown => sim.elects_leader(),
             TransitionKind::VoteWon => !sim.has_service() && !sim.failover_rules().commits_alone,
@@ -275,8 +274,6 @@ fn up_to_date_nodes(sim: &dyn Simulation, leader: ProcessId) -> NodeSet {
                 && state.replicas[slot].lag <= state.healthy_replicas[slot].lag
         });
     }
-    let Some(log) = sim.inspect(leader).replica else { return NodeSet::default() };
-    sim.nodes_where(|node| {
-        node.known_leader() == Some(leader) && sim.inspect(node.id()).replica.is_some_and(|own| is_same_log(&own, &log))
-    })
+    let Some(log) = sim.node(leader).log() else { return NodeSet::default() };
+    sim.nodes_where(|node| node.known_leader() == Some(leader) && node.log().is_some_and(|own| own.equals(log)))
 }

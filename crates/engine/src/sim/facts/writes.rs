@@ -2,7 +2,7 @@
 
 use super::Facts;
 use crate::sim::cluster::term_and_role::Term;
-use crate::sim::{LogKind, NodeSet, ProcessId, Replica, RequestId, RequestOutcome, ShortText, Simulation};
+use crate::sim::{Log, LogKind, NodeSet, ProcessId, RequestId, RequestOutcome, ShortText, Simulation};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -75,27 +75,25 @@ impl Facts<'_> {
 
 impl Writes {
     fn of(sim: &dyn Simulation) -> Writes {
-        let nodes = sim.kernel().topology.nodes();
-        let replicas: Vec<(ProcessId, Replica)> =
-            nodes.filter_map(|node| Some((node, sim.inspect(node).replica?))).collect();
-        let log_kind = replicas.first().map(|(_, replica)| replica.kind);
+        let logs: Vec<(ProcessId, Log)> = sim.nodes().filter_map(|node| Some((node.id(), node.log()?))).collect();
+        let log_kind = logs.first().map(|(_, log)| log.kind());
         let mut commits = sim.facts().commits().clone();
-        replicas.iter().for_each(|(_, replica)| commits.remember(Some(replica), 0));
+        logs.iter().for_each(|&(_, log)| commits.remember(log));
         let holders = |position: usize, term: Option<Term>, value| -> NodeSet {
-            let holds = |(_, replica): &&(ProcessId, Replica)| {
-                let entry = replica.entries.get(position).filter(|entry| entry.term.is_some());
+            let holds = |(_, log): &&(ProcessId, Log)| {
+                let entry = log.get(position).filter(|entry| entry.term.is_some());
                 entry.is_some_and(|entry| entry.value == value && (term.is_none() || entry.term == term))
             };
-            replicas.iter().filter(holds).map(|&(node, _)| node).collect()
+            logs.iter().filter(holds).map(|&(node, _)| node).collect()
         };
         let (mut uncommitted, mut stored) = (BTreeSet::new(), BTreeSet::new());
-        for (_, replica) in &replicas {
-            for (position, entry) in replica.entries.iter().enumerate() {
-                let term = entry.term.filter(|_| replica.kind != LogKind::Slots);
+        for &(_, log) in &logs {
+            for (position, entry) in log.entries().enumerate() {
+                let term = entry.term.filter(|_| log.kind() != LogKind::Slots);
                 stored.extend(entry.value.map(|value| (value, position as u64, term)));
-                let Some(term) = entry.term.filter(|_| !commits.contains(replica, position)) else { continue };
+                let Some(term) = entry.term.filter(|_| !commits.contains(log, position)) else { continue };
                 // In Paxos, a majority can have chosen a value although no node has heard of it.
-                if replica.kind != LogKind::Slots
+                if log.kind() != LogKind::Slots
                     || !sim.kernel().members.is_majority(holders(position, None, entry.value))
                 {
                     let holders = holders(position, entry.term, entry.value);

@@ -1,6 +1,6 @@
 //! Reads one process.
 
-use super::Work;
+use super::{Log, Work};
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
 use crate::sim::facts::Standing;
 use crate::sim::kernel::{Kernel, ProcessRuntime};
@@ -9,7 +9,7 @@ use crate::sim::{DiskConfig, Micros, NodeSet, ProcessId, Simulation, Status};
 /// The current state of one process, from `sim.node(id)`.
 ///
 /// [`role`](Self::role) is what the node believes, and [`standing`](Self::standing) is what is true of it. For the
-/// algorithm's own state, such as its log and its vote, use [`Simulation::inspect`].
+/// algorithm's own state, such as its vote, use [`Simulation::inspect`].
 #[derive(Clone, Copy)]
 pub struct Node<'a> {
     sim: &'a dyn Simulation,
@@ -151,6 +151,11 @@ impl<'a> Node<'a> {
     pub fn disk(self) -> DiskState {
         let runtime = self.runtime();
         DiskState { config: runtime.disk, busy_until: runtime.disk_free_at, was_wiped: runtime.wiped }
+    }
+
+    /// Its copy of the replicated log, which is the one on disk while it is down. `None` if it keeps no log.
+    pub fn log(self) -> Option<Log<'a>> {
+        if self.id.is_node() { Log::new(self.sim, self.slot) } else { None }
     }
 
     /// When one of its timers expires, if that timer is running. `timer` is a position in [`Simulation::timer_names`].

@@ -4,7 +4,7 @@ use super::World;
 use crate::sim::event_queue::QueueItem;
 use crate::sim::journal::Effect;
 use crate::sim::protocol::{LinkChange, Protocol};
-use crate::sim::{Effects, EventKind, FlightState, InvariantChecker, LossReason, ResumeOrder, Simulation, Status};
+use crate::sim::{Effects, EventKind, FlightState, InvariantChecker, LossReason, ResumeOrder, Status};
 
 impl<P: Protocol> World<P> {
     pub(super) fn boot(&mut self, slot: usize) {
@@ -67,8 +67,11 @@ impl<P: Protocol> World<P> {
         let process = self.kernel.topology.process_at(slot);
         self.kernel.record(process, EventKind::Crashed);
         if self.kernel.history.is_enabled() {
-            let replica = Simulation::inspect(self, process).replica;
-            self.kernel.facts.commits.remember(replica.as_ref(), 0);
+            let mut commits = std::mem::take(&mut self.kernel.facts.commits);
+            if let Some(log) = self.sim().node(process).log() {
+                commits.remember(log);
+            }
+            self.kernel.facts.commits = commits;
         }
         self.processes[slot] = None;
         self.pending_io[slot].clear();

@@ -28,6 +28,7 @@ use super::{
     NodeSet, PauseConfig, ProcessId, Settings, Simulation, Status, Store, StoreConfig, Topology, Value, Verdicts,
     WorkloadConfig, WorldView,
 };
+use database_requests::OpenCommits;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -45,19 +46,25 @@ struct HeldMessage<M> {
 struct PendingIo<P: Protocol> {
     /// Pending writes, oldest first, each with the event that started it.
     writes: VecDeque<(WriteId, <P::Disk as Disk>::Record, EventId)>,
-    held: Vec<HeldMessage<P::Message>>,
+    /// In the order of their writes.
+    held: VecDeque<HeldMessage<P::Message>>,
     /// Writes that are durable but have not been reported to the paused process.
     completed_while_paused: VecDeque<WriteId>,
 }
 
 impl<P: Protocol> PendingIo<P> {
     fn new() -> PendingIo<P> {
-        PendingIo { writes: VecDeque::new(), held: Vec::new(), completed_while_paused: VecDeque::new() }
+        PendingIo { writes: VecDeque::new(), held: VecDeque::new(), completed_while_paused: VecDeque::new() }
     }
 
     fn is_pending(&self, write_id: WriteId) -> bool {
         self.writes.back().is_some_and(|(newest, ..)| *newest >= write_id)
-            && self.writes.iter().any(|(pending, ..)| *pending == write_id)
+            && self.writes.iter().rev().any(|(pending, ..)| *pending == write_id)
+    }
+
+    fn hold(&mut self, message: HeldMessage<P::Message>) {
+        let previous = self.held.iter().rposition(|held| held.write_id <= message.write_id);
+        self.held.insert(previous.map_or(0, |index| index + 1), message);
     }
 
     fn clear(&mut self) {
@@ -129,7 +136,7 @@ pub struct World<P: Protocol> {
     checks_enabled: bool,
     effects: Vec<EffectOf<P>>,
     instant_writes: VecDeque<WriteId>,
-    open_commits: Vec<database_requests::OpenCommit>,
+    open_commits: OpenCommits,
     new_reader: Option<fn() -> Box<dyn Reader>>,
 }
 
@@ -150,7 +157,7 @@ impl<P: Protocol> World<P> {
             checks_enabled: true,
             effects: Vec::new(),
             instant_writes: VecDeque::new(),
-            open_commits: Vec::new(),
+            open_commits: OpenCommits::default(),
             new_reader: None,
             config,
         };
@@ -195,7 +202,9 @@ impl<P: Protocol> World<P> {
         self.pending_io.resize_with(topology.process_count(), PendingIo::new);
         self.payloads.fill_with(|| None);
         self.checker = P::Checker::default();
-        self.open_commits.clear();
+        if P::Checker::SIMULATES_DATABASES {
+            self.open_commits = OpenCommits::default();
+        }
         self.kernel.workload = self.config.workload;
         self.kernel.store = Store::new(self.config.store, self.config.workload.job);
         self.kernel.store.schedule.interval = self.config.workload.interval;

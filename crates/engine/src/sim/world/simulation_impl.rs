@@ -10,8 +10,8 @@ use crate::sim::protocol::{ElectionRequirements, Protocol, ProtocolSettings, Tim
 use crate::sim::simulation::HasKernel;
 use crate::sim::{
     Changes, DISABLED_RULES_KEY, DisableableRule, Fault, Field, Initiator, Inspection, InvariantChecker,
-    InvariantStatus, Kernel, Members, Micros, NodeSet, ProcessId, Replication, Settings, Simulation, TimerProgress,
-    Value, WritePath,
+    InvariantStatus, Kernel, LogEntry, LogExtent, Members, Micros, NodeSet, ProcessId, Replication, Settings,
+    Simulation, TimerProgress, Value, WritePath,
 };
 
 impl<P: Protocol> HasKernel for World<P> {
@@ -25,6 +25,40 @@ impl<P: Protocol> HasKernel for World<P> {
 
     fn track_transitions(&mut self) {
         self.kernel.tracks_transitions = true;
+    }
+
+    fn log_extent(&self, slot: usize) -> Option<LogExtent> {
+        P::log_extent(self.processes[slot].as_ref(), &self.disks[slot])
+    }
+
+    fn log_entry(&self, slot: usize, position: usize) -> Option<LogEntry> {
+        P::log_entry(self.processes[slot].as_ref(), &self.disks[slot], position)
+    }
+
+    fn inspect_listing(&self, process: ProcessId, listed_entries: usize) -> Inspection {
+        let mut inspection = Inspection { listed_entries, ..Inspection::default() };
+        if process == ProcessId::Store {
+            return inspection;
+        }
+        let slot = self.kernel.topology.slot(process);
+        inspection.role_state = self.kernel.role_states[slot];
+        match &self.processes[slot] {
+            None => P::inspect_disk(&self.disks[slot], &mut inspection),
+            Some(instance) => {
+                instance.inspect(&self.disks[slot], &mut inspection);
+                let progress = |timer: Option<u8>| {
+                    let state = self.kernel.timers.state(slot, timer?)?;
+                    Some(TimerProgress { timer: timer?, set_at: state.set_at, due_at: state.due })
+                };
+                inspection.timer_progress =
+                    earlier(progress(inspection.displayed_timer), progress(inspection.alternative_timer));
+                let expiry = instance.leader_expiry(&self.settings[slot.min(self.settings.len() - 1)]);
+                inspection.leader_expiry =
+                    expiry.map(|(from, to)| (self.kernel.world_time(slot, from), self.kernel.world_time(slot, to)));
+            }
+        }
+        P::inspect_cluster(&self.settings[slot.min(self.settings.len() - 1)], &self.checker, &mut inspection);
+        inspection
     }
 }
 
@@ -65,32 +99,6 @@ impl<P: Protocol> Simulation for World<P> {
         }
         self.apply_action(initiator, fault);
         self.finish_step()
-    }
-
-    fn inspect_from(&self, process: ProcessId, position: usize) -> Inspection {
-        let mut inspection = Inspection { wanted_from: position, ..Inspection::default() };
-        if process == ProcessId::Store {
-            return inspection;
-        }
-        let slot = self.kernel.topology.slot(process);
-        inspection.role_state = self.kernel.role_states[slot];
-        match &self.processes[slot] {
-            None => P::inspect_disk(&self.disks[slot], &mut inspection),
-            Some(instance) => {
-                instance.inspect(&self.disks[slot], &mut inspection);
-                let progress = |timer: Option<u8>| {
-                    let state = self.kernel.timers.state(slot, timer?)?;
-                    Some(TimerProgress { timer: timer?, set_at: state.set_at, due_at: state.due })
-                };
-                inspection.timer_progress =
-                    earlier(progress(inspection.displayed_timer), progress(inspection.alternative_timer));
-                let expiry = instance.leader_expiry(&self.settings[slot.min(self.settings.len() - 1)]);
-                inspection.leader_expiry =
-                    expiry.map(|(from, to)| (self.kernel.world_time(slot, from), self.kernel.world_time(slot, to)));
-            }
-        }
-        P::inspect_cluster(&self.settings[slot.min(self.settings.len() - 1)], &self.checker, &mut inspection);
-        inspection
     }
 
     fn failover_rules(&self) -> FailoverRules {

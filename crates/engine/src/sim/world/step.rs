@@ -152,8 +152,7 @@ impl<P: Protocol> World<P> {
             self.pending_io[slot].completed_while_paused.push_back(write_id);
             return;
         }
-        while let Some(index) = self.pending_io[slot].held.iter().position(|held| held.write_id <= write_id) {
-            let held = self.pending_io[slot].held.remove(index);
+        while let Some(held) = self.pending_io[slot].held.pop_front_if(|held| held.write_id <= write_id) {
             self.kernel.set_rule(held.rule);
             self.send(slot, held.to, held.message);
         }
@@ -220,7 +219,7 @@ impl<P: Protocol> World<P> {
                     Some(write_id) if self.pending_io[slot].is_pending(write_id) => {
                         let rule = self.kernel.rule();
                         self.kernel.journal_disk_wait(slot, to);
-                        self.pending_io[slot].held.push(HeldMessage { write_id, to, message, rule });
+                        self.pending_io[slot].hold(HeldMessage { write_id, to, message, rule });
                     }
                     _ => self.send(slot, to, message),
                 },

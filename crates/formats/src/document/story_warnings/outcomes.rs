@@ -194,7 +194,7 @@ impl Stretch<'_> {
         let latest_winner = sim.facts().tenures().iter().rfind(|tenure| tenure.from <= self.from);
         let has_just_won = latest_winner.is_some_and(|tenure| tenure.process == node && tenure.from > self.news_from);
         let was = |role| self.roles.contains(&(node, role));
-        let length = |node| sim.inspect(node).replica.map(|log| log.entries.len());
+        let length = |node| sim.node(node).log().map(|log| log.len());
         let is_in_sync = self.isrs.last().map(|isr| isr.contains(node));
         let follows = was(Role::Follower) || was(Role::Candidate);
         let just_ended =

@@ -116,14 +116,15 @@ fn node_groups(sim: &dyn Simulation, picture: &Picture, drawn: Layers) -> Vec<(N
     let mut groups: Vec<(NodeSet, String)> = Vec::new();
     for node in sim.topology().nodes() {
         let mut state = picture.describe_node(node);
-        if let Some(mut log) = sim.inspect(node).replica.filter(|log| !log.entries.is_empty()) {
+        if let Some(log) = sim.node(node).log().filter(|log| !log.is_empty()) {
+            let mut entries: Vec<_> = log.entries().collect();
             // A crash erases the commit index, but a figure still draws the committed entries as such.
             if sim.node(node).is_down()
-                && let Some(last) = (0..log.entries.len()).rfind(|&at| sim.facts().commits().contains(&log, at))
+                && let Some(last) = sim.facts().commits().last_in(log, 0)
             {
-                log.entries[..=last].iter_mut().for_each(|entry| entry.is_committed = true);
+                entries[..=last].iter_mut().for_each(|entry| entry.is_committed = true);
             }
-            state += &format!(", log [{}]", describe_log(&log.entries));
+            state += &format!(", log [{}]", describe_log(&entries));
             if !drawn.shows(StageLayer::Log) {
                 state += " (not drawn)";
             }

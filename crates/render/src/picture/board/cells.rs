@@ -7,7 +7,7 @@ use crate::model::{Point, Rect, fmt_num, term_class};
 use crate::picture::Context;
 use crate::picture::mark::Mark;
 use crate::picture::text::{Font, MIN_FONT_PX};
-use conclave_engine::sim::{LogEntry, ShortText};
+use conclave_engine::sim::LogEntry;
 use conclave_text::{format_list, t};
 
 const VALUE_FONT: Font = Font::regular(MIN_FONT_PX);
@@ -41,12 +41,6 @@ fn text_width([term, value]: &[String; 2]) -> f64 {
     TERM_FONT.width(term) + VALUE_FONT.width(value) + if term.is_empty() || value.is_empty() { 0.0 } else { GAP_PX }
 }
 
-/// The index and the value of each lost write, unless that could answer an open question.
-fn lost_writes(context: Context<'_>) -> impl Iterator<Item = (usize, ShortText)> {
-    let shown = context.state.lost_writes.iter().filter(move |_| !context.options.hides_outcome);
-    shown.map(|&(index, value)| (index as usize, ShortText::from_u64(value)))
-}
-
 /// Whether `entry` is drawn as a no-op. Only a stage that follows writes sets them apart.
 pub(super) fn is_no_op(context: Context, entry: LogEntry) -> bool {
     context.state.values.as_ref().is_some_and(|values| values.is_no_op(entry))
@@ -61,8 +55,9 @@ pub(super) fn draw_entry(
     detail: Detail,
     font_size: f64,
 ) -> Option<Mark> {
-    let entry = *node.log().get(index - 1).filter(|entry| entry.term.is_some() || entry.is_committed)?;
-    let is_lost = lost_writes(context).any(|(at, value)| at == index && entry.value == Some(value));
+    let stretch = node.log().at(index - 1).filter(|it| it.entry.term.is_some() || it.entry.is_committed)?;
+    let entry = stretch.entry;
+    let is_lost = stretch.is_lost && !context.options.hides_outcome;
     // A crash erases the commit index, but a figure's reader would take dashes to mean that the commit was undone.
     let was_committed = context.options.is_figure && node.is_down() && index <= node.facts.committed;
     let (fill, ink) = match () {
@@ -92,10 +87,10 @@ pub(super) fn draw_entry(
     Some(Mark::Colored(entry.term.map(|term| context.state.rivals.of_term(term)), marks))
 }
 
-/// Says which acknowledged writes are lost, if any are.
+/// Says which acknowledged writes are lost, if any are, unless that could answer an open question.
 pub(super) fn loss(context: Context) -> Option<Phrase> {
-    let values: Vec<String> = lost_writes(context).map(|(_, value)| value.to_string()).collect();
-    let count = Some(values.len()).filter(|&count| count > 0)?;
+    let values: Vec<String> = context.state.lost_writes.iter().map(|(_, value)| value.to_string()).collect();
+    let count = Some(values.len()).filter(|&count| count > 0 && !context.options.hides_outcome)?;
     Some(Phrase::strong([&t!("board-lost", values = format_list(&values)), &t!("board-lost-count", count)]))
 }
 

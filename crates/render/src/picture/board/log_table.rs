@@ -3,6 +3,7 @@
 use super::Node;
 use super::cells::{Detail, draw_entry, is_no_op, loss, loss_banner};
 use super::columns::fold;
+use super::log_outline::LogOutline;
 use super::node_status::{cites_voting_rule, shown_role, status};
 use super::placement::Sizes;
 use super::rows::{Row, Table, merged};
@@ -23,7 +24,7 @@ const MAX_COLUMNS: usize = 20;
 const MAX_SPOKEN_RUNS: usize = 8;
 
 /// What makes two rows the same.
-type Content<'a> = (&'a [LogEntry], Phrase);
+type Content<'a> = (&'a LogOutline, Phrase);
 
 /// The horizontal layout of the table.
 struct Grid {
@@ -41,14 +42,15 @@ struct Grid {
 impl Grid {
     fn new(table: &Table<Content>, marked: Option<usize>, name_width: f64, rect: Rect, sizes: Sizes) -> Grid {
         let logs = || table.rows.iter().map(|row| row.content.0);
-        let last = logs().map(<[LogEntry]>::len).max().unwrap_or(0);
-        let highest = logs().filter_map(|log| log.iter().rev().find_map(|entry| entry.term)).max().unwrap_or_default();
+        let last = logs().map(LogOutline::len).max().unwrap_or(0);
+        let highest =
+            logs().filter_map(|log| log.entries().rev().find_map(|entry| entry.term)).max().unwrap_or_default();
         let min_pitch = (Font::bold(MIN_FONT_PX).width(&highest.number.to_string()) + 5.0).max(16.0);
         let padding = if rect.w < 420.0 { 3.0 } else { 10.0 };
         let free = rect.w - name_width - 4.0 * padding;
         let least_note = (0.33 * rect.w).clamp(112.0, 16.0 * sizes.font);
         let capacity = (((free - least_note) / min_pitch) as usize).clamp(3, MAX_COLUMNS);
-        let mut important: Vec<usize> = logs().map(<[LogEntry]>::len).collect();
+        let mut important: Vec<usize> = logs().map(LogOutline::len).collect();
         important.sort_unstable_by(|a, b| b.cmp(a));
         important.extend(marked.into_iter().chain(first_conflict(&table.rows)));
         let columns = fold(last, &important, capacity);
@@ -74,13 +76,13 @@ impl Grid {
     /// A grid whose cells show the clients' values. `None` if there are none, or if the logs are too long for that.
     fn with_values(table: &Table<Content>, name_width: f64, rect: Rect) -> Option<Grid> {
         let logs = || table.rows.iter().map(|row| row.content.0);
-        let last = logs().map(<[LogEntry]>::len).max().filter(|&last| last <= MAX_COLUMNS)?;
-        logs().flatten().find_map(|entry| entry.value)?;
+        let last = logs().map(LogOutline::len).max().filter(|&last| last <= MAX_COLUMNS)?;
+        logs().flat_map(LogOutline::entries).find_map(|entry| entry.value)?;
         let padding = if rect.w < 420.0 { 3.0 } else { 10.0 };
         let free = rect.w - name_width - 4.0 * padding;
         [(Detail::TermAndValue, 112.0), (Detail::Value, 62.0)].into_iter().find_map(|(detail, least_note)| {
             let width = |at: usize| {
-                logs().filter_map(|log| log.get(at)).map(|&it| detail.column_width(it)).fold(20.0, f64::max)
+                logs().filter_map(|log| log.at(at)).map(|it| detail.column_width(it.entry)).fold(20.0, f64::max)
             };
             let widths: Vec<f64> = (0..last).map(width).collect();
             let cells = Some(widths.iter().sum::<f64>()).filter(|cells| cells + least_note <= free)?;
@@ -112,8 +114,8 @@ impl Grid {
 /// The first index at which two logs have different entries.
 fn first_conflict(rows: &[Row<Content>]) -> Option<usize> {
     let longest = rows.iter().map(|row| row.content.0).max_by_key(|log| log.len())?;
-    let differs = |(a, b): (&LogEntry, &LogEntry)| a.term.zip(b.term).is_some_and(|(a, b)| a != b);
-    rows.iter().filter_map(|row| row.content.0.iter().zip(longest).position(differs)).min().map(|offset| offset + 1)
+    let differs = |a: LogEntry, b: LogEntry| a.term.zip(b.term).is_some_and(|(a, b)| a != b);
+    rows.iter().filter_map(|row| row.content.0.first_difference(longest, differs)).min().map(|offset| offset + 1)
 }
 
 pub(super) fn draw(context: Context, kind: LogKind, nodes: &[Node], rect: Rect, sizes: Sizes) -> Vec<Mark> {
@@ -233,10 +235,10 @@ fn key(context: Context, kind: LogKind, nodes: &[Node], detail: Detail) -> Phras
         LogKind::Transactions | LogKind::Records => t!("board-key-epoch-colors"),
     };
     let short = if kind == LogKind::Slots { t!("board-key-chosen-short") } else { t!("board-key-committed-short") };
-    let entries = || nodes.iter().flat_map(|node| node.log());
+    let entries = || nodes.iter().flat_map(|node| node.log().entries());
     let special = if entries().any(|entry| entry.changes_members) {
         t!("board-key-configuration")
-    } else if entries().any(|&entry| is_no_op(context, entry)) {
+    } else if entries().any(|entry| is_no_op(context, entry)) {
         t!("board-key-no-op")
     } else {
         return Phrase::plain([&format!("{numbers} {dashed}"), &format!("{numbers} {short}")]);
@@ -260,7 +262,8 @@ pub(super) fn describe(context: Context, kind: LogKind, nodes: &[Node]) -> Vec<S
     let rows = merged(nodes, |node| (node.log(), status(context, kind, nodes, node, outlook.as_ref())));
     let describe_row = |row: &Row<Content>| {
         let (log, note) = &row.content;
-        let committed = log.iter().filter(|entry| entry.is_committed).count();
+        let committed: usize =
+            log.stretches().iter().filter(|it| it.entry.is_committed).map(|it| it.positions.len()).sum();
         let mut parts = vec![t!("board-spoken-log", count = log.len(), committed)];
         parts.extend(spoken_runs(kind, log));
         parts.extend(note.versions.first().cloned());
@@ -274,12 +277,12 @@ pub(super) fn describe(context: Context, kind: LogKind, nodes: &[Node]) -> Vec<S
 }
 
 /// The latest runs of entries that share a term, such as "4 to 5 from term 4".
-fn spoken_runs(kind: LogKind, log: &[LogEntry]) -> Vec<String> {
+fn spoken_runs(kind: LogKind, log: &LogOutline) -> Vec<String> {
     let (mut runs, mut end) = (Vec::new(), log.len());
-    for run in log.chunk_by(|a, b| a.term == b.term).rev().take(MAX_SPOKEN_RUNS) {
-        let (first, last) = (end + 1 - run.len(), end);
-        end -= run.len();
-        let Some(number) = run[0].term.map(|term| term.number) else { continue };
+    for run in log.stretches().chunk_by(|a, b| a.entry.term == b.entry.term).rev().take(MAX_SPOKEN_RUNS) {
+        let (first, last) = (run[0].positions.start + 1, end);
+        end = first - 1;
+        let Some(number) = run[0].entry.term.map(|term| term.number) else { continue };
         let term = super::node_status::term_phrase(kind, &number.to_string());
         runs.push(match first == last {
             true => t!("board-spoken-entry", index = first, term),

@@ -1,12 +1,13 @@
 //! The board: a table of the state that decides the outcome, with one row for each node.
 //!
 //! It shows the replicated logs, with the voter lists if they aren't simply all nodes, or else the acceptors of
-//! single-decree Paxos. Apart from `facts`, this code is reached only through `Boxes::BOARD`.
+//! single-decree Paxos. Apart from `facts` and `log_outline`, this code is reached only through `Boxes::BOARD`.
 
 mod acceptors;
 mod cells;
 mod columns;
 mod facts;
+mod log_outline;
 mod log_table;
 mod majorities;
 mod message_tags;
@@ -25,8 +26,9 @@ use super::mark::Mark;
 use super::{Context, StageState};
 use crate::model::{NodeModel, Rect, format_term};
 use conclave_engine::sim::cluster::term_and_role::{Role, Term};
-use conclave_engine::sim::{LogEntry, LogKind, ProcessId, Status};
+use conclave_engine::sim::{LogKind, ProcessId, Status};
 use conclave_text::format_list;
+use log_outline::LogOutline;
 use placement::{Sizes, Subject};
 
 /// Everything that the board knows about one node.
@@ -38,13 +40,13 @@ struct Node<'a> {
 }
 
 impl<'a> Node<'a> {
-    fn log(self) -> &'a [LogEntry] {
-        self.facts.replica.as_ref().map_or(&[], |replica| &replica.entries)
+    fn log(self) -> &'a LogOutline {
+        self.facts.log.as_ref().unwrap_or(LogOutline::EMPTY)
     }
 
     /// The term of the entry at `index`, which counts from 1.
     fn term_at(self, index: usize) -> Option<Term> {
-        self.log().get(index.checked_sub(1)?)?.term
+        self.log().at(index.checked_sub(1)?)?.entry.term
     }
 
     /// The last entry's term and index, in the order in which Raft compares them.
@@ -75,7 +77,7 @@ fn shown_nodes(context: Context<'_>) -> Vec<Node<'_>> {
 }
 
 fn log_kind(state: &StageState) -> Option<LogKind> {
-    Some(state.facts.first()?.board.replica.as_ref()?.kind)
+    Some(state.facts.first()?.board.log.as_ref()?.kind)
 }
 
 fn name_list(context: Context, processes: impl Iterator<Item = ProcessId>) -> String {

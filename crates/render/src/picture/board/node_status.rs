@@ -108,7 +108,8 @@ fn standing(context: Context, node: Node) -> Phrase {
 
 /// Whether the election of `candidate` in `term` is open, or has only just been won.
 fn is_current(nodes: &[Node], voter: Node, candidate: ProcessId, term: Option<Term>) -> bool {
-    let has_committed = |leader: Node| leader.log().iter().rev().any(|entry| entry.term == term && entry.is_committed);
+    let has_committed =
+        |leader: Node| leader.log().entries().rev().any(|entry| entry.term == term && entry.is_committed);
     // A Raft leader's first entries change the logs that the votes were based on.
     let is_followed = |node: &Node| node.process != candidate && node.model.role_state.leader == Some(candidate);
     let has_replicated = |leader: &Node| leader.model.slip.is_some() && nodes.iter().any(is_followed);

@@ -6,6 +6,7 @@ use crate::picture::{Context, Prospects};
 use conclave_engine::sim::cluster::term_and_role::Role;
 use conclave_engine::sim::{LogKind, NodeSet};
 use conclave_text::t;
+use std::collections::BTreeSet;
 
 /// The prospects of the latest entry that a majority stores.
 pub(super) struct Outlook {
@@ -33,8 +34,10 @@ impl Outlook {
             let term = holder.term_at(index);
             voting().filter(|node| term.is_some() && node.term_at(index) == term).map(|node| node.process).collect()
         };
-        let last = voting().map(|node| node.log().len()).max()?;
-        let (index, holders) = (1..=last).rev().find_map(|index| {
+        // The holders only change where a stretch of one of the logs ends.
+        let ends: BTreeSet<usize> =
+            voting().flat_map(|node| node.log().stretches()).map(|it| it.positions.end).collect();
+        let (index, holders) = ends.into_iter().rev().find_map(|index| {
             Some((index, voting().map(|node| holders_of(index, node)).find(|&holders| is_majority(holders))?))
         })?;
         let could_win =
@@ -67,8 +70,9 @@ impl Outlook {
             };
             return vec![danger, threat];
         }
-        let conflicts =
-            |node: &&Node| (1..=index.min(node.log().len())).any(|at| node.term_at(at) != holder.term_at(at));
+        let conflicts = |node: &&Node| {
+            node.log().first_difference(holder.log(), |a, b| a.term != b.term).is_some_and(|at| at < index)
+        };
         let losers: NodeSet = nodes.iter().filter(conflicts).map(|node| node.process).collect();
         let (count, nodes) = (losers.len(), name_list(context, losers.nodes()));
         match (self.is_committed, losers.is_empty()) {

@@ -4,7 +4,7 @@ use crate::picture::StageState;
 use crate::picture::notes::Note;
 use crate::picture::state::ServiceKind;
 use conclave_engine::sim::facts::{AppRequest, RequestFate, Standing};
-use conclave_engine::sim::{CommitRule, LogEntry, Node, ProcessId, RequestOutcome, ShortText, Simulation, WritePath};
+use conclave_engine::sim::{CommitRule, Log, Node, ProcessId, RequestOutcome, ShortText, Simulation, WritePath};
 use conclave_text::t;
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ pub(super) fn label(sim: &dyn Simulation, requests: &[AppRequest], state: &mut S
     let acknowledged = acknowledged_messages(sim, requests);
     let leader = sim.leader().or(sim.facts().last_elected());
     for (slot, broker) in sim.nodes().enumerate() {
-        let stranded = stranded_messages(sim, state, broker.id(), &acknowledged);
+        let stranded = stranded_messages(sim, broker.id(), &acknowledged);
         let has_stranded = stranded.is_some();
         let mut notes = Vec::from_iter(stranded);
         if broker.standing() == Standing::ReplacedLeader {
@@ -33,17 +33,13 @@ pub(super) fn label(sim: &dyn Simulation, requests: &[AppRequest], state: &mut S
             None => {
                 notes.push(membership_note(broker, isr.contains(&broker.id())));
                 let other_leader = leader.filter(|&leader| leader != broker.id());
-                notes.extend(other_leader.map(|leader| lag_note(log(state, broker.id()), log(state, leader))));
+                let logs = broker.log().zip(other_leader.and_then(|leader| sim.node(leader).log()));
+                notes.extend(logs.map(|(own, leaders)| lag_note(own, leaders)));
             }
         }
         state.facts[slot].has_lost_writes = has_stranded;
         state.facts[slot].own_notes = Some(notes);
     }
-}
-
-fn log(state: &StageState, broker: ProcessId) -> &[LogEntry] {
-    let replica = state.find(broker).and_then(|(_, facts)| facts.board.replica.as_ref());
-    replica.map_or(&[], |replica| &replica.entries)
 }
 
 fn acknowledged_messages(sim: &dyn Simulation, requests: &[AppRequest]) -> Vec<Acknowledged> {
@@ -63,14 +59,9 @@ fn acknowledged_messages(sim: &dyn Simulation, requests: &[AppRequest]) -> Vec<A
 }
 
 /// The acknowledged messages that `broker` holds, and that are lost or that no other broker has.
-fn stranded_messages(
-    sim: &dyn Simulation,
-    state: &StageState,
-    broker: ProcessId,
-    acknowledged: &[Acknowledged],
-) -> Option<Note> {
+fn stranded_messages(sim: &dyn Simulation, broker: ProcessId, acknowledged: &[Acknowledged]) -> Option<Note> {
     let holds = |node, message: &Acknowledged| {
-        let entry = log(state, node).get((message.index as usize).wrapping_sub(1));
+        let entry = sim.node(node).log().and_then(|log| log.get((message.index as usize).wrapping_sub(1)));
         entry.is_some_and(|entry| entry.value == Some(message.value))
     };
     let held = acknowledged.iter().filter(|message| holds(broker, message));
@@ -134,8 +125,10 @@ fn membership_note(broker: Node, is_in_isr: bool) -> Note {
 }
 
 /// How many messages in the leader's log a follower lacks, whether or not they are acknowledged.
-fn lag_note(own: &[LogEntry], leaders: &[LogEntry]) -> Note {
-    let shared = own.iter().zip(leaders).take_while(|(a, b)| (a.term, a.value) == (b.term, b.value)).count();
+fn lag_note(own: Log, leaders: Log) -> Note {
+    let known = own.known_common_len(leaders);
+    let pairs = (known..).map_while(|position| own.get(position).zip(leaders.get(position)));
+    let shared = known + pairs.take_while(|(a, b)| (a.term, a.value) == (b.term, b.value)).count();
     let count = leaders.len() - shared;
     if count == 0 && own.len() > shared {
         return vec![t!("stage-note-diverged").into()];

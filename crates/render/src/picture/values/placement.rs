@@ -64,7 +64,7 @@ pub(in crate::picture) fn reserve(
         Some(_) => search.best_place(&Arrangement { board: None, ..arrangement.clone() }),
         None => place,
     };
-    let has_logs = state.facts.first().is_some_and(|facts| facts.board.replica.is_some());
+    let has_logs = state.facts.first().is_some_and(|facts| facts.board.log.is_some());
     let bounds = arrangement.view_box();
     let fits_board = bounds.h >= arrangement.min_height() + BOARD_AND_CLIENT_PX || bounds.w >= BOARD_BESIDE_PX;
     arrangement.values =

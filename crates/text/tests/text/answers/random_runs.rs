@@ -36,8 +36,7 @@ fn random_action(rng: &mut Pcg, sim: &dyn Simulation) -> Fault {
 /// Each write's holders are the nodes whose logs have its value.
 fn check_copies(sim: &dyn Simulation) {
     for trail in sim.accounts().writes().filter(|_| sim.replication().is_none()) {
-        let holds =
-            |id| sim.inspect(id).replica.is_some_and(|log| log.entries.iter().any(|it| it.value == Some(trail.value)));
+        let holds = |id| sim.node(id).log().is_some_and(|log| log.entries().any(|it| it.value == Some(trail.value)));
         assert_eq!(trail.holders(), sim.nodes_where(|node| holds(node.id())), "{} at {}", trail.value, sim.now());
     }
 }
