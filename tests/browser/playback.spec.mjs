@@ -189,3 +189,18 @@ test("an embed opens paused and doesn't take the focus", async ({ page }) => {
   await play.play();
   await play.expectPlaying();
 });
+
+test("a long seek shows its progress and can be canceled", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open("#/play/raft?n=25&t=120s");
+  await play.expectTime().toBe(120_000);
+  await play.previousChangeButton.click();
+  await play.expectTime().toBeLessThan(2000);
+
+  await play.seek(3_600_000);
+  await expect(play.seekProgress).toBeVisible();
+  await play.cancelSeekButton.click();
+  await expect(play.seekProgress).toBeHidden();
+  await play.expectTime().toBeGreaterThan(2000);
+  expect(await play.time()).toBeLessThan(3_600_000);
+});

@@ -5,6 +5,7 @@ pub mod cluster;
 pub mod golden;
 pub mod manual_raft;
 pub mod paxos_fixtures;
+pub mod playback;
 pub mod raft_harness;
 pub mod recipe_cluster;
 pub mod repo;

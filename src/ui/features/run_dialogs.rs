@@ -20,6 +20,7 @@ use crate::ui::features::import_export::{EditorDialog, FilesDialog, Importer};
 use crate::ui::features::keyboard::shortcuts_dialog::ShortcutsDialog;
 use crate::ui::features::more_menu::MoreMenu;
 use crate::ui::features::overlays::Overlays;
+use crate::ui::features::playback::work_progress::WorkProgress;
 use crate::ui::features::presentation::{PresentationOverlay, Subtitle};
 use crate::ui::features::share::dialog::ShareDialog;
 use crate::ui::session::Session;
@@ -129,6 +130,7 @@ pub fn LazyDialogs(
     });
     view! {
         <div class="held">
+            <WorkProgress session/>
             <LazyStageMenus session/>
             <Lazy when=has_menu on_error=Callback::new(move |()| overlays.menu.set(None)) load=move || load_run_menus(session)/>
             <LazyShortcuts/>

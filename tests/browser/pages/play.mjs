@@ -67,6 +67,8 @@ export class PlayPage {
     this.clock = root.locator(".clock b");
     this.slowMotion = root.locator(".slow-motion");
     this.fastForward = root.locator(".fast-forward");
+    this.seekProgress = root.getByRole("progressbar", { name: "Simulating…" });
+    this.cancelSeekButton = button(root.locator(".work-progress"), "Cancel");
 
     // Above the message diagram
     this.stepBackButton = button(root, "Step back one event");

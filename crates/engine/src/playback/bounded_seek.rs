@@ -1,9 +1,10 @@
-//! Seeking with limits on work and memory, for opening untrusted recordings such as share links.
+//! Seeking in slices, and with limits on work and memory for opening untrusted recordings such as share links.
 //!
 //! Reaching the start of an animated SVG, a sequence diagram or a transcript may take twice as many steps as a seek.
 
 use super::player::{Moment, Player};
 use super::recording::Recording;
+use super::slices::{Allowance, Progress, percent};
 use crate::scenarios::Trigger;
 use crate::sim::{END_OF_TIME, EventId, MILLISECOND, Micros, Simulation};
 
@@ -34,55 +35,104 @@ impl SeekTarget {
     pub const START: SeekTarget = SeekTarget::At(0);
 }
 
+/// A seek that has begun. [`Player::continue_seek`] carries it out.
+#[derive(Clone, Copy, Debug)]
+pub struct Seek {
+    destination: Destination,
+    /// The time or the event from which it replays.
+    start: u64,
+    /// The step count at which it gives up, if there is one.
+    step_limit: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Destination {
+    Moment(Moment),
+    Event(EventId),
+}
+
 impl Player {
     /// Seeks to `target`. Returns false and stays where it stopped if the run exceeds the step or memory limit.
     pub fn seek_bounded(&mut self, target: SeekTarget) -> bool {
+        let seek = self.begin_bounded_seek(target);
+        self.continue_seek(seek, &mut { Allowance::UNLIMITED }) == Progress::Break(true)
+    }
+
+    /// Begins a seek that gives up if the run exceeds the step or memory limit.
+    pub fn begin_bounded_seek(&mut self, target: SeekTarget) -> Seek {
         let step_limit = self.scheduler.steps.saturating_add(step_budget(&self.recording));
-        match target {
-            SeekTarget::At(at) => self.seek_moment_bounded(Moment { at, steps: u64::MAX }, step_limit),
-            SeekTarget::Moment(moment) => self.seek_moment_bounded(moment, step_limit),
-            SeekTarget::End => {
-                let at = last_action_time(&self.recording) + END_MARGIN;
-                self.seek_moment_bounded(Moment { at, steps: u64::MAX }, step_limit)
+        Seek { step_limit: Some(step_limit), ..self.rewind_for(target) }
+    }
+
+    /// Begins a seek without limits.
+    pub fn begin_seek(&mut self, target: SeekTarget) -> Seek {
+        if let SeekTarget::At(at) = target {
+            self.approach(at);
+        }
+        self.rewind_for(target)
+    }
+
+    /// Begins to simulate the run again up to the current moment, for accounts that were registered after its first
+    /// action.
+    pub fn begin_replay(&mut self) -> Seek {
+        let current = self.moment();
+        self.checkpoints.discard_after(0);
+        self.restore_checkpoint(|_, steps| steps == 0);
+        self.rewind_for(SeekTarget::Moment(current))
+    }
+
+    /// Replays toward the seek's target until the `allowance` is spent. The result says whether the player got there.
+    pub fn continue_seek(&mut self, seek: Seek, allowance: &mut Allowance) -> Progress<bool> {
+        loop {
+            let events = self.simulation.event_count();
+            let next = self.scheduler.peek(self.simulation.as_ref(), &self.recording.actions);
+            let next = match (seek.destination, next) {
+                (Destination::Event(event), _) if events > event => return Progress::Break(true),
+                (Destination::Event(_), Some(next)) if next.0 <= END_OF_TIME => next,
+                (Destination::Event(_), _) => {
+                    self.wait_until(END_OF_TIME);
+                    return Progress::Break(false);
+                }
+                (Destination::Moment(moment), Some(next)) if moment.includes(next.0, self.scheduler.steps) => next,
+                (Destination::Moment(moment), _) => {
+                    // Do not advance the clock past a pending step.
+                    self.wait_until(next.map_or(moment.at, |(due, _)| due.min(moment.at)).max(self.now()));
+                    return Progress::Break(true);
+                }
+            };
+            if seek.step_limit.is_some_and(|limit| self.scheduler.steps >= limit || is_overloaded(self.sim())) {
+                return Progress::Break(false);
             }
+            if allowance.is_spent() {
+                return Progress::Continue(match seek.destination {
+                    Destination::Moment(moment) => percent(seek.start, self.now(), moment.at),
+                    Destination::Event(event) => percent(seek.start, events, event),
+                });
+            }
+            self.execute(next);
+            allowance.spend(self.simulation.event_count() - events);
+        }
+    }
+
+    /// Restores a checkpoint if the player is beyond `target`.
+    fn rewind_for(&mut self, target: SeekTarget) -> Seek {
+        let Moment { at, steps } = match target {
+            SeekTarget::At(at) => Moment { at, steps: u64::MAX },
+            SeekTarget::End => Moment { at: last_action_time(&self.recording) + END_MARGIN, steps: u64::MAX },
+            SeekTarget::Moment(moment) => moment,
             SeekTarget::Event(event) => {
                 if self.simulation.event_count() > event {
                     self.restore_checkpoint(|checkpoint, _| checkpoint.event_count() <= event);
                 }
-                let has_happened = |player: &Player| player.simulation.event_count() > event;
-                if !has_happened(self) {
-                    self.play_to(END_OF_TIME, |player| has_happened(player) || player.exceeds_limits(step_limit));
-                }
-                has_happened(self)
+                let start = self.simulation.event_count();
+                return Seek { destination: Destination::Event(event), start, step_limit: None };
             }
+        };
+        let moment = Moment { at: at.min(END_OF_TIME), steps };
+        if self.moment() > moment {
+            self.restore_checkpoint(|simulation, steps| Moment { at: simulation.now(), steps } <= moment);
         }
-    }
-
-    fn seek_moment_bounded(&mut self, Moment { at, steps }: Moment, step_limit: u64) -> bool {
-        let at = at.min(END_OF_TIME);
-        let target = Moment { at, steps };
-        let is_beyond_target = |current: Moment| current > target;
-        if is_beyond_target(self.moment()) {
-            self.restore_checkpoint(|simulation, steps| !is_beyond_target(Moment { at: simulation.now(), steps }));
-        }
-        while let Some((due, _)) = self.scheduler.peek(self.simulation.as_ref(), &self.recording.actions)
-            && target.includes(due, self.scheduler.steps)
-        {
-            if self.exceeds_limits(step_limit) {
-                return false;
-            }
-            self.play_to(at, |_| true);
-        }
-        // Do not advance the clock past a pending step.
-        let next = self.scheduler.peek(self.simulation.as_ref(), &self.recording.actions);
-        let until = next.map_or(at, |(due, _)| due.min(at)).max(self.now());
-        self.simulation.advance_to(until);
-        self.furthest = self.furthest.max(self.moment());
-        true
-    }
-
-    fn exceeds_limits(&self, step_limit: u64) -> bool {
-        self.scheduler.steps >= step_limit || is_overloaded(self.sim())
+        Seek { destination: Destination::Moment(moment), start: self.now(), step_limit: None }
     }
 }
 

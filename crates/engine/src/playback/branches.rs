@@ -1,8 +1,9 @@
 //! Branching: acting in the past saves the old future as a branch that the user can name and switch back to.
 
+use super::bounded_seek::{Seek, SeekTarget};
 use super::player::{Moment, Player};
 use super::recording::UserAction;
-use crate::sim::{Changes, Micros};
+use crate::sim::Micros;
 
 /// Maximum number of saved branches (alternative versions of a run). Beyond it, the oldest is evicted.
 const MAX_BRANCHES: usize = 26;
@@ -89,9 +90,9 @@ impl Player {
         previous
     }
 
-    /// Saves the active branch and switches to branch `number`, keeping the current time if that branch got as far.
-    /// Returns `None` if there is no such branch.
-    pub fn switch_branch(&mut self, number: u32) -> Option<Changes> {
+    /// Saves the active branch and switches to branch `number`. Returns the seek back to the current time, or as far
+    /// as that branch got, or `None` if there is no such branch.
+    pub fn switch_branch(&mut self, number: u32) -> Option<Seek> {
         let index = self.branches.list.iter().position(|branch| branch.number == number)?;
         let branch = self.branches.list.remove(index);
         let to = self.now().min(branch.furthest.at);
@@ -101,8 +102,7 @@ impl Player {
         self.branches.name = branch.name;
         self.redo_stack.clear();
         self.replace_actions(&current_actions, branch.actions);
-        self.seek(to);
         self.furthest = branch.furthest;
-        Some(Changes::all())
+        Some(self.begin_seek(SeekTarget::At(to)))
     }
 }

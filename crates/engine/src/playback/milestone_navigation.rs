@@ -1,7 +1,9 @@
-//! Jumps to the next or previous milestone, such as an election or a fault.
+//! Finds the next or previous milestone, such as an election or a fault.
 
-use super::milestones::{Milestone, MilestoneKind};
-use super::player::Player;
+use super::milestones::{Milestone, MilestoneKind, Milestones};
+use super::player::{Moment, Player};
+use super::scout::Scout;
+use super::slices::{Allowance, Progress, percent};
 use crate::sim::{END_OF_TIME, EventId, MINUTE, Micros};
 
 /// How far past the end of the played run to simulate in search of the next milestone (notable event). A lease's lock
@@ -48,74 +50,79 @@ impl MilestoneFilter {
     }
 }
 
+/// A search for a milestone, which leaves the player where it is.
+pub struct MilestoneSearch {
+    filter: Option<MilestoneFilter>,
+    /// The milestone's event, if the run has been played that far.
+    found: Option<EventId>,
+    lookahead: Option<Lookahead>,
+}
+
+/// The part of the run that hasn't been played yet.
+struct Lookahead {
+    scout: Scout,
+    milestones: Milestones,
+    first_event: EventId,
+    from: Micros,
+}
+
 impl Player {
-    /// Seeks to the next matching milestone, simulating ahead if needed. Returns false and keeps the current position
-    /// if there is none within `MAX_LOOKAHEAD`.
-    pub fn seek_next(&mut self, filter: MilestoneFilter) -> bool {
-        self.seek_next_where(|kind| filter.matches(kind))
-    }
-
-    /// Seeks to the previous matching milestone. Returns false if there is none.
-    pub fn seek_previous(&mut self, filter: MilestoneFilter) -> bool {
-        self.seek_previous_where(|kind| filter.matches(kind))
-    }
-
-    /// Seeks to the next milestone (notable event) other than a denied vote or a commit, simulating ahead if needed.
-    /// Returns false if there is none within `MAX_LOOKAHEAD`.
-    pub fn next_milestone(&mut self) -> bool {
-        self.seek_next_where(|kind| !kind.is_minor())
-    }
-
-    /// Seeks to the previous milestone (notable event) other than a denied vote or a commit. Returns false if there is
-    /// none.
-    pub fn previous_milestone(&mut self) -> bool {
-        self.seek_previous_where(|kind| !kind.is_minor())
-    }
-
-    fn seek_next_where(&mut self, predicate: impl Fn(MilestoneKind) -> bool) -> bool {
-        if let Some(event) = self.first_milestone_from(&predicate, self.simulation.event_count()) {
-            self.seek_event(event);
-            return true;
+    /// Begins a search for the next or the previous milestone that matches `filter`. Without a filter, denied votes and
+    /// commits don't count.
+    pub fn find_milestone(&mut self, filter: Option<MilestoneFilter>, is_forward: bool) -> MilestoneSearch {
+        if !is_forward {
+            return MilestoneSearch { filter, found: self.previous_milestone(filter), lookahead: None };
         }
-        let (current, furthest, step_origin) = (self.moment(), self.furthest, self.step_origin);
-        if !self.is_live() {
-            self.play_to(furthest.at, |player| player.moment() >= furthest);
-        }
-        let known_events = self.simulation.event_count();
-        let until = self.now().saturating_add(MAX_LOOKAHEAD).min(END_OF_TIME);
-        self.play_to(until, |player| player.first_milestone_from(&predicate, known_events).is_some());
-        if let Some(event) = self.first_milestone_from(&predicate, known_events) {
-            self.seek_event(event);
-            return true;
-        }
-        self.seek_step(current.steps);
-        self.simulation.advance_to(current.at);
-        self.furthest = furthest;
-        self.step_origin = step_origin;
-        // Discard the lookahead, which the user never saw.
-        self.truncate_indexes(known_events);
-        false
+        let first_event = self.simulation.event_count();
+        let found = first_milestone_from(&self.milestones, filter, first_event);
+        let lookahead = found.is_none().then(|| Lookahead {
+            scout: self.scout(self.furthest),
+            milestones: self.milestones.clone(),
+            first_event,
+            from: self.furthest.at,
+        });
+        MilestoneSearch { filter, found, lookahead }
     }
 
-    fn seek_previous_where(&mut self, predicate: impl Fn(MilestoneKind) -> bool) -> bool {
+    fn previous_milestone(&self, filter: Option<MilestoneFilter>) -> Option<EventId> {
         let kernel = self.simulation.kernel();
         let (now, events, last_step) = (self.now(), self.simulation.event_count(), kernel.step_event());
-        let is_earlier = |milestone: &&Milestone| {
-            predicate(milestone.kind) && (milestone.event < last_step || milestone.event < events && milestone.at < now)
-        };
+        let is_earlier =
+            |milestone: &&Milestone| milestone.event < last_step || milestone.event < events && milestone.at < now;
         let milestones = self.milestones.list().iter().chain(self.milestones.minor());
-        let Some(event) = milestones.filter(is_earlier).map(|milestone| milestone.event).max() else { return false };
-        self.seek_event(event);
-        true
+        milestones.filter(|it| is_wanted(it, filter)).filter(is_earlier).map(|milestone| milestone.event).max()
     }
+}
 
-    /// ID of the first event, from ID `events` on, that produced a recorded milestone matching `predicate`.
-    fn first_milestone_from(&self, predicate: &impl Fn(MilestoneKind) -> bool, events: EventId) -> Option<EventId> {
-        let first_in = |list: &[Milestone]| {
-            let later = list.iter().rev().take_while(|milestone| milestone.event >= events);
-            later.filter(|milestone| predicate(milestone.kind)).map(|milestone| milestone.event).min()
+impl MilestoneSearch {
+    /// Searches until the `allowance` is spent. The result is the milestone's event, or `None` if there is none within
+    /// `MAX_LOOKAHEAD`.
+    pub fn resume(&mut self, allowance: &mut Allowance) -> Progress<Option<EventId>> {
+        let Some(Lookahead { scout, milestones, first_event, from }) = &mut self.lookahead else {
+            return Progress::Break(self.found);
         };
-        let (major, minor) = (first_in(self.milestones.list()), first_in(self.milestones.minor()));
-        major.into_iter().chain(minor).min()
+        let end = Moment { at: from.saturating_add(MAX_LOOKAHEAD).min(END_OF_TIME), steps: u64::MAX };
+        while !allowance.is_spent() {
+            let Some(changes) = scout.step_within(end, allowance) else { return Progress::Break(None) };
+            milestones.update(scout.sim(), changes.verdicts);
+            if let Some(event) = first_milestone_from(milestones, self.filter, *first_event) {
+                return Progress::Break(Some(event));
+            }
+            *first_event = scout.sim().event_count().max(*first_event);
+        }
+        Progress::Continue(percent(*from, scout.sim().now(), end.at))
     }
+}
+
+fn is_wanted(milestone: &Milestone, filter: Option<MilestoneFilter>) -> bool {
+    filter.map_or(!milestone.kind.is_minor(), |filter| filter.matches(milestone.kind))
+}
+
+/// ID of the first event, from ID `events` on, that produced one of the `milestones` and matches `filter`.
+fn first_milestone_from(milestones: &Milestones, filter: Option<MilestoneFilter>, events: EventId) -> Option<EventId> {
+    let first_in = |list: &[Milestone]| {
+        let later = list.iter().rev().take_while(|milestone| milestone.event >= events);
+        later.filter(|milestone| is_wanted(milestone, filter)).map(|milestone| milestone.event).min()
+    };
+    first_in(milestones.list()).into_iter().chain(first_in(milestones.minor())).min()
 }

@@ -58,7 +58,7 @@ pub struct Milestone {
     pub event: EventId,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Milestones {
     list: Vec<Milestone>,
     minor: Vec<Milestone>,

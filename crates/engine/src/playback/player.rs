@@ -5,7 +5,7 @@ use super::checkpoints::{Checkpoint, Checkpoints};
 use super::milestones::{Milestone, Milestones};
 use super::recording::{Recording, UserAction};
 use super::replay_digests::{DigestSample, DigestTrail};
-use super::scheduler::Scheduler;
+use super::scheduler::{NextStep, Scheduler};
 use super::timeline::TimelineIndex;
 use crate::scenarios::{Caption, Figure, ScenarioError};
 use crate::sim::{Changes, DEFAULT_CAPACITY, END_OF_TIME, EventId, Micros, Simulation};
@@ -135,14 +135,6 @@ impl Player {
         self.step_origin = step_origin;
     }
 
-    /// Simulates the run again up to the current moment, for accounts that were registered after its first action.
-    pub fn replay(&mut self) {
-        let current = self.moment();
-        self.checkpoints.discard_after(0);
-        self.seek_step(current.steps);
-        self.simulation.advance_to(current.at);
-    }
-
     /// The data for drawing the timeline: node roles and messages, as far as the run has been played.
     pub fn timeline(&self) -> &TimelineIndex {
         &self.timeline
@@ -202,17 +194,27 @@ impl Player {
                 return changes;
             }
         }
-        self.simulation.advance_to(until);
-        self.furthest = self.furthest.max(self.moment());
+        self.wait_until(until);
         changes
+    }
+
+    /// Advances the clock. No step may be due before `at`.
+    pub(super) fn wait_until(&mut self, at: Micros) {
+        self.simulation.advance_to(at);
+        self.furthest = self.furthest.max(self.moment());
     }
 
     pub(super) fn step_if_due(&mut self, until: Micros) -> Option<Changes> {
         let actions = &self.recording.actions;
         let next = self.scheduler.peek(self.simulation.as_ref(), actions).filter(|&(at, _)| at <= until)?;
-        let changes = self.scheduler.execute(self.simulation.as_mut(), actions, next);
+        Some(self.execute(next))
+    }
+
+    /// Executes the step that the scheduler has found to be `next`.
+    pub(super) fn execute(&mut self, next: (Micros, NextStep)) -> Changes {
+        let changes = self.scheduler.execute(self.simulation.as_mut(), &self.recording.actions, next);
         self.after_step(&changes);
-        Some(changes)
+        changes
     }
 
     pub(super) fn after_step(&mut self, changes: &Changes) {

@@ -2,8 +2,8 @@
 
 use super::checkpoints::Checkpoint;
 use super::player::Player;
-use super::scheduler::NextStep;
-use crate::sim::{Changes, END_OF_TIME, EventId, Micros, Simulation};
+use super::scheduler::{NextStep, Scheduler};
+use crate::sim::{Changes, END_OF_TIME, EventId, History, Micros, Simulation};
 
 /// Number of past events that the log must hold after a rewind, if the run has that many.
 const MIN_LOG_EVENTS: EventId = 4_096;
@@ -15,12 +15,17 @@ impl Player {
     /// Seeks to time `to`, after all steps due by then.
     pub fn seek(&mut self, to: Micros) -> Changes {
         let to = to.min(END_OF_TIME);
+        self.approach(to);
+        self.play_to(to, |_| false);
+        Changes::all()
+    }
+
+    /// Restores a checkpoint before the time `to`, unless playing on from here is nearly as fast.
+    pub(super) fn approach(&mut self, to: Micros) {
         let checkpoint_events = self.checkpoints.latest_matching(0, |checkpoint| checkpoint.at() <= to).events();
         if to < self.now() || checkpoint_events > self.simulation.event_count() + MIN_JUMP_EVENTS {
             self.restore_checkpoint(|checkpoint, _| checkpoint.now() <= to);
         }
-        self.play_to(to, |_| false);
-        Changes::all()
     }
 
     /// Restores the exact state before the last step.
@@ -81,7 +86,17 @@ impl Player {
     /// Restores the latest checkpoint whose simulation and step count satisfy `predicate`, and rewinds the event
     /// history to it.
     pub(super) fn restore_checkpoint(&mut self, predicate: impl Fn(&dyn Simulation, u64) -> bool) {
-        let mut history = std::mem::take(self.simulation.history_mut());
+        let history = std::mem::take(self.simulation.history_mut());
+        (self.simulation, self.scheduler) = self.copy_checkpoint(history, predicate);
+        self.step_origin = None;
+    }
+
+    /// A copy of the checkpoint that `restore_checkpoint` would restore, with `history` rewound to it.
+    pub(super) fn copy_checkpoint(
+        &mut self,
+        mut history: History,
+        predicate: impl Fn(&dyn Simulation, u64) -> bool,
+    ) -> (Box<dyn Simulation>, Scheduler) {
         let first_retained = history.first();
         let matches = |checkpoint: &Checkpoint| predicate(checkpoint.simulation.as_ref(), checkpoint.scheduler.steps);
         let events = self.checkpoints.latest_matching(0, matches).events();
@@ -91,9 +106,8 @@ impl Player {
         let end = if checkpoint.events() > history.end() { 0 } else { checkpoint.events() };
         history.rewind(end, 0, checkpoint.digest);
         history.actions.clone_from(&checkpoint.actions);
-        self.simulation = checkpoint.simulation.checkpoint();
-        self.scheduler = checkpoint.scheduler.clone();
-        *self.simulation.history_mut() = history;
-        self.step_origin = None;
+        let mut simulation = checkpoint.simulation.checkpoint();
+        *simulation.history_mut() = history;
+        (simulation, checkpoint.scheduler.clone())
     }
 }

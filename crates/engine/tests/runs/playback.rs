@@ -11,6 +11,7 @@ use conclave_engine::sim::{
     ProcessId, Reason, Response, ResumeOrder, SECOND, ShortText, Target, Value, Verdict,
 };
 use conclave_test_support::cluster::{ms, target};
+use conclave_test_support::playback::{seek_next, seek_previous, switch_branch};
 use conclave_test_support::scenario_run::{builtin_scenario, role_states};
 use conclave_test_support::toy::toy;
 use conclave_text::Words;
@@ -210,11 +211,11 @@ fn action_in_the_past_keeps_the_old_future_as_a_branch() {
     assert_ne!(player.sim().history().digest(), old);
     let new = player.sim().history().digest();
 
-    player.switch_branch(0).unwrap();
+    switch_branch(&mut player, 0);
     assert_eq!((player.now(), player.furthest_time()), (ms(3_000), ms(3_000)));
     assert_same(&player, &play_to(&recording(), ms(3_000)));
     assert_eq!(player.branches().iter().map(|branch| branch.number).collect::<Vec<_>>(), [1]);
-    player.switch_branch(1).unwrap();
+    switch_branch(&mut player, 1);
     assert_eq!(player.sim().history().digest(), new);
 }
 
@@ -330,17 +331,17 @@ fn milestones_can_be_navigated_in_both_directions() {
     let mut player = Player::new(recording()).unwrap();
     let mut visited = Vec::new();
     while player.now() < 2 * SECOND {
-        assert!(player.next_milestone());
+        assert!(seek_next(&mut player, None));
         visited.push((player.now(), player.sim().event_count()));
     }
     assert!(player.milestones().iter().any(|milestone| milestone.kind == MilestoneKind::Leader));
     assert!(player.milestones().iter().any(|milestone| matches!(milestone.kind, MilestoneKind::Action(_))));
     visited.pop();
     while let Some(stop) = visited.pop() {
-        assert!(player.previous_milestone());
+        assert!(seek_previous(&mut player, None));
         assert_eq!((player.now(), player.sim().event_count()), stop);
     }
-    assert!(!player.previous_milestone());
+    assert!(!seek_previous(&mut player, None));
 }
 
 #[test]
@@ -349,7 +350,7 @@ fn store_corruption_is_a_milestone() {
         let scenario = builtin_scenario(id);
         let mut player = Player::new(Recording::new(scenario)).unwrap();
         while player.milestones().last().is_none_or(|milestone| milestone.kind != MilestoneKind::Corruption) {
-            assert!(player.next_milestone(), "{id}");
+            assert!(seek_next(&mut player, None), "{id}");
         }
         let corrupted = player.sim().store().stats.corrupted;
         assert_eq!(corrupted, 1, "{id}: stops right after the first corrupting write");
@@ -387,7 +388,7 @@ proptest! {
                 1 => { player.seek(amount * 4); }
                 2 => { for _ in 0..amount % 40 { player.step(); } }
                 3 => { for _ in 0..amount % 6 { player.step_back(); } }
-                _ => { player.previous_milestone(); }
+                _ => { seek_previous(&mut player, None); }
             }
         }
         player.seek(ms(3_500));
@@ -401,7 +402,7 @@ fn filtered_milestones_can_be_navigated_in_both_directions() {
         let mut player = Player::new(recording()).unwrap();
         let mut moments = Vec::new();
         for _ in 0..3 {
-            assert!(player.seek_next(filter), "{filter:?}");
+            assert!(seek_next(&mut player, filter), "{filter:?}");
             let newest = player.sim().event_count() - 1;
             let is_reached =
                 player.milestones().iter().any(|milestone| filter.matches(milestone.kind) && milestone.event <= newest);
@@ -411,10 +412,10 @@ fn filtered_milestones_can_be_navigated_in_both_directions() {
         assert!(moments.is_sorted());
         moments.pop();
         for moment in moments.into_iter().rev() {
-            assert!(player.seek_previous(filter), "{filter:?}");
+            assert!(seek_previous(&mut player, filter), "{filter:?}");
             assert_eq!((player.now(), player.sim().event_count()), moment, "{filter:?}");
         }
-        assert!(!player.seek_previous(filter), "{filter:?}: none before the first");
+        assert!(!seek_previous(&mut player, filter), "{filter:?}: none before the first");
     }
 }
 
@@ -422,7 +423,7 @@ fn filtered_milestones_can_be_navigated_in_both_directions() {
 fn failed_milestone_search_leaves_the_player_unchanged() {
     let mut player = play_to(&recording(), ms(650));
     let expected = play_to(&recording(), ms(650));
-    assert!(!player.seek_next(MilestoneFilter::Commit));
+    assert!(!seek_next(&mut player, MilestoneFilter::Commit));
     assert!(player.is_live());
     assert_eq!(player.furthest_time(), ms(650));
     assert_eq!(player.milestones(), expected.milestones());
@@ -434,6 +435,6 @@ fn failed_milestone_search_leaves_the_player_unchanged() {
 fn next_milestone_stays_put_if_there_is_none() {
     let mut player = play_to(&Recording::new(Scenario::new(Algorithm::by_id("raft").unwrap())), 5 * SECOND);
     let before = player.moment();
-    assert!(!player.next_milestone(), "a healthy cluster has no further milestones");
+    assert!(!seek_next(&mut player, None), "a healthy cluster has no further milestones");
     assert_eq!((player.moment(), player.furthest_moment()), (before, before));
 }

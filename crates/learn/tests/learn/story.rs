@@ -3,7 +3,7 @@
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
-use conclave_engine::sim::{Fault, MILLISECOND, Micros, ProcessId, SECOND, Target};
+use conclave_engine::sim::{Fault, MILLISECOND, Micros, ProcessId, SECOND, Simulation, Target};
 use conclave_formats::Setup;
 use conclave_formats::document::parse_scenario;
 use conclave_learn::story::{next_change, previous_change};
@@ -11,6 +11,7 @@ use conclave_test_support::sweep;
 use conclave_text::Words;
 use conclave_text::failover::Counter;
 use conclave_text::headline::{Headline, headline};
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// A run whose leader has just crashed.
 fn crashed_leader(algorithm: Algorithm) -> (Words, Player) {
@@ -93,6 +94,20 @@ fn steady_state_has_no_next_change_and_back_returns_to_its_start() {
         player.advance(20 * SECOND);
         assert_eq!(previous_change(headline, &words, &mut player), Some(last_change), "{id}");
     }
+}
+
+#[test]
+fn a_steady_state_needs_only_one_headline_per_round_of_heartbeats() {
+    static HEADLINES: AtomicUsize = AtomicUsize::new(0);
+    let (words, mut player) = crashed_leader(Algorithm::first());
+    player.advance(20 * SECOND);
+    let counted = |words: &Words, sim: &dyn Simulation| {
+        HEADLINES.fetch_add(1, Ordering::Relaxed);
+        headline(words, sim)
+    };
+    assert_eq!(next_change(counted, &words, &mut player), None);
+    // The search covers 160 rounds.
+    assert!(HEADLINES.load(Ordering::Relaxed) <= 200, "{HEADLINES:?}");
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! The moments at which Play stops by itself: the first damage, the first rejected write, the first violation, the
 //! choice of a value, and a leader that the user has left paused before a write.
 
-use conclave_engine::playback::player::Player;
+use conclave_engine::playback::Allowance;
+use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::sim::network::message::Shape;
 use conclave_engine::sim::{Fault, Flight, Initiator, ProcessId, Simulation, Verdict};
 
@@ -83,14 +84,17 @@ fn is_conflict_coming(player: &mut Player) -> bool {
     let sim = player.sim();
     let cycle = sim.workload().interval + 2 * sim.workload().duration + 4 * sim.network().config.latency.1;
     let from = player.moment();
-    let until = sim.now() + cycle;
-    let (mut has_conflict, mut steps) = (false, 0);
-    player.scan(from, until, &mut |player| {
-        has_conflict = Outcomes::of(player.sim()).has_conflict;
-        steps += 1;
-        !has_conflict && steps < MAX_LOOKAHEAD_STEPS
-    });
-    has_conflict
+    let end = Moment { at: sim.now() + cycle, steps: u64::MAX };
+    let mut scout = player.scout(from);
+    for _ in 0..MAX_LOOKAHEAD_STEPS {
+        if Outcomes::of(scout.sim()).has_conflict {
+            return true;
+        }
+        if scout.step_within(end, &mut { Allowance::UNLIMITED }).is_none() {
+            break;
+        }
+    }
+    false
 }
 
 /// Whether a replaced leader's write is on its way to a store that has neither rejected nor been damaged by one yet.

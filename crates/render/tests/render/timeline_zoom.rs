@@ -5,6 +5,7 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{MilestoneFilter, MilestoneKind};
 use conclave_engine::sim::{Fault, MILLISECOND, MINUTE, Micros, ProcessId, SECOND, Target};
 use conclave_render::timeline::AutoZoom;
+use conclave_test_support::playback::seek_next;
 use conclave_text::Words;
 
 const MIN_WINDOW: Micros = 600 * MILLISECOND;
@@ -18,12 +19,12 @@ fn auto_zoom_shows_the_last_two_elections_or_600_ms() {
     let mut player = new_player(new_scenario("raft", 5));
     assert_eq!(auto_zoom(&player).window_length(0.0, 0.8), MIN_WINDOW as f64);
     for _ in 0..3 {
-        player.seek_next(MilestoneFilter::LeaderChange);
+        seek_next(&mut player, MilestoneFilter::LeaderChange);
         player.advance(100 * MILLISECOND);
         player.apply_action(Fault::Crash(Target::Leader));
         player.advance(50 * MILLISECOND);
         player.apply_action(Fault::Restart(Target::Process(crashed_node(&player))));
-        player.seek_next(MilestoneFilter::Election);
+        seek_next(&mut player, MilestoneFilter::Election);
     }
     let elections: Vec<Micros> = player
         .milestones()

@@ -17,8 +17,15 @@ impl OpenRun {
         self.apply_actions(vec![fault]);
     }
 
-    /// Applies several actions as one undo step. Returns whether any of them had an effect.
+    /// Applies several actions as one undo step. Returns whether any of them had an effect, or may have one once the
+    /// unfinished work is done.
     pub(super) fn apply_actions(&mut self, faults: Vec<Fault>) -> bool {
+        if self.work_progress().is_some() {
+            self.after_work(|run| {
+                run.apply_actions(faults);
+            });
+            return true;
+        }
         let (words, branch) = (self.words(), self.player.branch_number());
         let delivers = faults.iter().any(|fault| matches!(fault, Fault::Deliver(_)));
         let first_event = self.sim().event_count();
@@ -69,12 +76,14 @@ impl OpenRun {
 
     /// Advances until the leader `node` is about to write to the store, and pauses it there with the write held back.
     pub fn pause_before_write(&mut self, node: ProcessId) {
-        let is_about_to_write = advance_to_next_write(&mut self.player, node);
-        self.finish_jump();
-        self.apply_action(Fault::Pause(Target::Process(node)));
-        if is_about_to_write {
-            self.announce(with_names(self.sim(), t!("controls-paused-before-write", node)));
-        }
+        self.after_work(move |run| {
+            let is_about_to_write = advance_to_next_write(&mut run.player, node);
+            run.finish_jump();
+            run.apply_action(Fault::Pause(Target::Process(node)));
+            if is_about_to_write {
+                run.announce(with_names(run.sim(), t!("controls-paused-before-write", node)));
+            }
+        });
     }
 
     /// Adds a node as planned by `grow_cluster`, and tells the user how.

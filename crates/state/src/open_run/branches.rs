@@ -44,10 +44,17 @@ impl OpenRun {
     }
 
     pub fn switch_to_run(&mut self, number: u32) {
-        self.player.switch_branch(number);
-        self.finish_jump();
-        self.rewind_announcements();
-        self.show_notice(t!("url-switched-run", run = self.name()));
+        self.after_work(move |run| {
+            let Some(seek) = run.player.switch_branch(number) else { return };
+            run.seek_then(
+                move |_| seek,
+                |run, _| {
+                    run.finish_jump();
+                    run.rewind_announcements();
+                    run.show_notice(t!("url-switched-run", run = run.name()));
+                },
+            );
+        });
     }
 
     fn name(&self) -> String {

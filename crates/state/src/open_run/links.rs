@@ -3,11 +3,10 @@
 use super::OpenRun;
 use crate::selection::Selection;
 use conclave_engine::playback::player::Player;
-use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::playback::{Allowance, Progress, Recording, SeekTarget};
 use conclave_engine::scenarios::ScenarioError;
 use conclave_formats::Setup;
 use conclave_formats::link::{ShareLink, SharedSelection};
-use conclave_text::t;
 
 impl OpenRun {
     /// A link to the run, including the playback position and the selection.
@@ -21,13 +20,14 @@ impl OpenRun {
         ShareLink::from_player(&self.player, selection)
     }
 
-    /// Opens a recording, paused at `at`. Returns whether it got there, because seeking gives up on very long or busy
+    /// Opens a recording, paused at `at`. Returns false if it has given up, as seeking does on very long or busy
     /// runs.
     ///
     /// # Errors
     /// Fails if the scenario is invalid, leaving the current run unchanged.
     pub fn open_recording(&mut self, recording: Recording, at: SeekTarget) -> Result<bool, ScenarioError> {
-        self.open_at(recording, &[at])
+        self.open_at(recording, vec![at], OpenRun::warn_unless)?;
+        Ok(self.take_warnings().is_empty())
     }
 
     /// Opens a link, paused at `start` or else at the link's own position. `side` is 0, or 1 for the second run of a
@@ -42,33 +42,47 @@ impl OpenRun {
         start: Option<SeekTarget>,
     ) -> Result<Vec<String>, ScenarioError> {
         let recording = link.recordings().swap_remove(side);
-        let stops = [SeekTarget::Moment(link.furthest), SeekTarget::Moment(link.moment)];
-        let mut has_arrived = self.open_at(recording.clone(), &stops)?;
-        let divergence = has_arrived.then(|| link.divergence_message(side, &recording, self.sim())).flatten();
-        let mut warnings = Vec::from_iter(link.notice(divergence));
-        if let Some(start) = start {
-            has_arrived = self.seek_bounded(start);
-        }
-        if !has_arrived {
-            warnings.push(t!("url-seek-too-far").into());
-        }
+        let stops = vec![SeekTarget::Moment(link.furthest), SeekTarget::Moment(link.moment)];
+        let shared = link.clone();
+        self.open_at(recording, stops, move |run, has_arrived| {
+            let divergence = has_arrived.then(|| shared.divergence_message(side, run.recording(), run.sim())).flatten();
+            run.update.warnings.extend(shared.notice(divergence));
+            match start {
+                Some(start) => run.begin_bounded_seek(start),
+                None => run.warn_unless(has_arrived),
+            }
+        })?;
         self.selected = link.selection.and_then(|selection| self.find_selection(selection));
-        Ok(warnings)
+        Ok(self.take_warnings())
     }
 
-    fn open_at(&mut self, recording: Recording, stops: &[SeekTarget]) -> Result<bool, ScenarioError> {
+    /// Opens `recording` and seeks to each of the `stops`. Tells `then` whether it reached the last one.
+    fn open_at(
+        &mut self,
+        recording: Recording,
+        stops: Vec<SeekTarget>,
+        then: impl FnOnce(&mut OpenRun, bool) + 'static,
+    ) -> Result<(), ScenarioError> {
         let setup = Setup::from_scenario(recording.scenario.clone());
         let mut player = Player::new(recording)?;
-        let mut has_arrived = true;
-        for &stop in stops {
-            has_arrived = player.seek_bounded(stop);
-        }
+        let mut slice = seek_through(stops);
+        let progress = slice(&mut player, &mut self.allowance());
         self.set_playing(false);
         self.close_file_for(&setup.scenario);
         self.replace_run(player, setup);
         self.use_default_speed();
         self.treat_as_shared();
-        Ok(has_arrived)
+        match progress {
+            Progress::Break(has_arrived) => then(self, has_arrived),
+            Progress::Continue(done) => self.postpone(done, self.now(), move |run| {
+                run.work(slice, |run, has_arrived| {
+                    run.step_mode.is_on |= run.is_at_steps();
+                    run.finish_jump();
+                    then(run, has_arrived);
+                });
+            }),
+        }
+        Ok(())
     }
 
     /// A link's selection, if its processes exist in this cluster and, for a pair, are distinct.
@@ -82,5 +96,24 @@ impl OpenRun {
             }
             _ => None,
         }
+    }
+}
+
+/// The slices of a bounded seek to each of `stops` in turn. The result says whether it reached the last one.
+fn seek_through(stops: Vec<SeekTarget>) -> impl FnMut(&mut Player, &mut Allowance) -> Progress<bool> {
+    let mut stops = stops.into_iter();
+    let mut current = None;
+    move |player, allowance| {
+        let mut has_arrived = true;
+        while let Some(seek) = current.take().or_else(|| Some(player.begin_bounded_seek(stops.next()?))) {
+            match player.continue_seek(seek, allowance) {
+                Progress::Break(result) => has_arrived = result,
+                unfinished => {
+                    current = Some(seek);
+                    return unfinished;
+                }
+            }
+        }
+        Progress::Break(has_arrived)
     }
 }

@@ -13,6 +13,7 @@ mod fast_forward;
 mod frame_throttle;
 mod gestures;
 mod links;
+mod long_work;
 mod mode_changes;
 mod pacing;
 mod playback;
@@ -45,6 +46,7 @@ use conclave_render::story::{Hold, default_speed};
 use conclave_text::headline::{Describe, Headline, headline};
 use conclave_text::{Words, t};
 use frame_throttle::FrameThrottle;
+use long_work::LongWork;
 use std::rc::Rc;
 use step_mode::StepMode;
 use undo_groups::UndoGroups;
@@ -76,6 +78,7 @@ pub struct OpenRun {
     /// Screen readers have already been told about the elections and new leaders before this event.
     announced_until: EventId,
     throttle: FrameThrottle,
+    work: LongWork,
     update: Update,
 }
 
@@ -107,6 +110,7 @@ impl OpenRun {
             undo_groups: UndoGroups::default(),
             announced_until: 0,
             throttle: FrameThrottle::default(),
+            work: LongWork::default(),
             update: Update::default(),
         };
         if is_playing || opens_paused {

@@ -42,7 +42,7 @@ impl OpenRun {
     /// Plays one frame, which lasts `wall_time` and falls in the given `tenth` of a second, counted from 1. The `pacer`
     /// decides how far it plays, unless the speed is fixed.
     pub fn advance(&mut self, wall_time: Micros, tenth: u64, pacer: Option<&mut Pacer>) {
-        if self.play_steps(wall_time) {
+        if self.work_progress().is_some() || self.play_steps(wall_time) {
             return;
         }
         let next_step = self.player.next_step();

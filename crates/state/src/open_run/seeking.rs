@@ -1,15 +1,12 @@
 //! Moves to a time, an event or a milestone (a key event, such as an election).
 
 use super::{OpenRun, Outcome};
-use conclave_engine::playback::{MilestoneFilter, SeekTarget};
+use conclave_engine::playback::player::Player;
+use conclave_engine::playback::{MilestoneFilter, Seek, SeekTarget};
 use conclave_engine::sim::{EventId, Micros};
 use conclave_text::t;
 
 impl OpenRun {
-    pub fn now(&self) -> Micros {
-        self.player.now()
-    }
-
     /// The furthest simulated time that playback has reached.
     pub fn latest_time(&self) -> Micros {
         self.player.furthest_time().max(self.now())
@@ -20,42 +17,96 @@ impl OpenRun {
     }
 
     pub fn seek(&mut self, to: Micros) {
-        self.player.seek(to);
-        self.rewind_steps_at_start();
-        self.finish_jump();
+        self.seek_then(
+            move |player| player.begin_seek(SeekTarget::At(to)),
+            |run, _| {
+                run.rewind_steps_at_start();
+                run.finish_jump();
+            },
+        );
     }
 
     pub fn seek_to_latest(&mut self) {
-        self.player.seek(self.latest_time());
-        self.finish_jump();
-        self.announce(t!("announce-live").into());
+        let latest = self.latest_time();
+        self.seek_then(
+            move |player| player.begin_seek(SeekTarget::At(latest)),
+            |run, _| {
+                run.finish_jump();
+                run.announce(t!("announce-live").into());
+            },
+        );
     }
 
-    /// Pauses and seeks to `at`. Returns false if reaching it would take too much simulation.
+    /// Pauses and seeks to `at`. Returns false if it has found that reaching it would take too much simulation.
     pub fn seek_bounded(&mut self, at: SeekTarget) -> bool {
         self.set_playing(false);
-        let has_arrived = self.player.seek_bounded(at);
-        if at == SeekTarget::START {
-            self.rewind_steps_at_start();
+        self.begin_bounded_seek(at);
+        self.take_warnings().is_empty()
+    }
+
+    pub(super) fn begin_bounded_seek(&mut self, at: SeekTarget) {
+        self.seek_then(
+            move |player| player.begin_bounded_seek(at),
+            move |run, has_arrived| {
+                if at == SeekTarget::START {
+                    run.rewind_steps_at_start();
+                }
+                run.finish_jump();
+                run.warn_unless(has_arrived);
+            },
+        );
+    }
+
+    /// Warns that a position is too far away, unless the run `has_arrived` there.
+    pub(super) fn warn_unless(&mut self, has_arrived: bool) {
+        if !has_arrived {
+            self.update.warnings.push(t!("url-seek-too-far").into());
         }
-        self.finish_jump();
-        has_arrived
+    }
+
+    /// Takes the warnings of the current command, for it to return.
+    pub(super) fn take_warnings(&mut self) -> Vec<String> {
+        std::mem::take(&mut self.update.warnings)
+    }
+
+    /// Carries out the seek that `begin` returns, and tells `then` whether it arrived.
+    pub(super) fn seek_then(
+        &mut self,
+        begin: impl Fn(&mut Player) -> Seek + 'static,
+        then: impl FnOnce(&mut OpenRun, bool) + 'static,
+    ) {
+        let mut seek = None;
+        self.work(
+            move |player, allowance| {
+                let seek = *seek.get_or_insert_with(|| begin(player));
+                player.continue_seek(seek, allowance)
+            },
+            then,
+        );
     }
 
     pub fn step(&mut self) {
-        self.player.step();
-        self.stop_at_event();
+        self.after_work(|run| {
+            run.player.step();
+            run.stop_at_event();
+        });
     }
 
     pub fn step_back(&mut self) {
-        self.player.step_back();
-        self.stop_at_event();
+        self.after_work(|run| {
+            run.player.step_back();
+            run.stop_at_event();
+        });
     }
 
     /// Pauses just after the given event.
     pub fn go_to_event(&mut self, event: EventId) {
-        self.player.seek_event(event);
-        self.stop_at_event();
+        self.set_playing(false);
+        self.seek_event(event);
+    }
+
+    fn seek_event(&mut self, event: EventId) {
+        self.seek_then(move |player| player.begin_seek(SeekTarget::Event(event)), |run, _| run.finish_at_event());
     }
 
     /// Chooses which milestones `seek_milestone` stops at. `None` means all of them.
@@ -65,22 +116,27 @@ impl OpenRun {
 
     /// Seeks to the next or the previous milestone, or shows a notice if there is none.
     pub fn seek_milestone(&mut self, is_forward: bool) {
-        let is_found = match self.milestone_filter {
-            Some(filter) if is_forward => self.player.seek_next(filter),
-            Some(filter) => self.player.seek_previous(filter),
-            None if is_forward => self.player.next_milestone(),
-            None => self.player.previous_milestone(),
-        };
-        self.finish_jump();
-        if is_found {
-            self.update.outcomes.push(Outcome::ReachedEvent);
-        } else {
-            self.show_notice(t!("notice-no-milestone").into());
-        }
+        self.after_work(move |run| {
+            let mut search = run.player.find_milestone(run.milestone_filter, is_forward);
+            run.work(
+                move |_, allowance| search.resume(allowance),
+                |run, found| match found {
+                    Some(event) => run.seek_event(event),
+                    None => {
+                        run.finish_jump();
+                        run.show_notice(t!("notice-no-milestone").into());
+                    }
+                },
+            );
+        });
     }
 
     fn stop_at_event(&mut self) {
         self.set_playing(false);
+        self.finish_at_event();
+    }
+
+    fn finish_at_event(&mut self) {
         self.finish_jump();
         self.update.outcomes.push(Outcome::ReachedEvent);
     }

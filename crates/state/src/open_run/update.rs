@@ -2,6 +2,7 @@
 
 use super::OpenRun;
 use super::frame_throttle::BETWEEN_FRAMES;
+use conclave_engine::playback::player::Player;
 use conclave_engine::sim::Changes;
 use conclave_text::answers::answer;
 use conclave_text::headline::{Headline, Severity};
@@ -20,6 +21,8 @@ pub struct Update {
     /// Whether a command chose a speed, even the current one.
     pub sets_speed: bool,
     pub outcomes: Vec<Outcome>,
+    /// The warnings of long work that ended after its command had returned.
+    pub warnings: Vec<String>,
 }
 
 /// How much of the page an update refreshes. Each level includes the ones before it.
@@ -68,10 +71,12 @@ impl OpenRun {
     /// Makes the headline answer each action from now on.
     pub fn answer_actions(&mut self) {
         self.describe = answer;
-        if self.sim().accounts().has_missed_actions() {
-            self.player.replay();
-        }
-        self.refresh(Changes::all());
+        self.after_work(|run| {
+            if !run.sim().accounts().has_missed_actions() {
+                return run.refresh(Changes::all());
+            }
+            run.seek_then(Player::begin_replay, |run, _| run.refresh(Changes::all()));
+        });
     }
 
     pub(crate) fn announce(&mut self, text: String) {
@@ -84,6 +89,7 @@ impl OpenRun {
 
     /// Call this after the player has moved by any means but playback.
     pub(super) fn finish_jump(&mut self) {
+        self.drop_work();
         self.hold = None;
         self.step_mode.is_on = self.step_mode.is_on && (self.step_mode.is_offered || self.is_at_steps());
         self.refresh(Changes::all());

@@ -4,3 +4,4 @@ pub mod clock;
 pub mod fast_forward;
 pub mod slow_motion;
 pub mod speed_menu;
+pub mod work_progress;

@@ -28,6 +28,7 @@ fn build_page(route: AppRoute, reopen: Callback<()>) -> AnyView {
     let has_own_start = view.start.is_some() || matches!(run, RunSpec::Shared(_)) || tool == Some(TeachingTool::Steps);
     let session = Session::new(run.setup(), autoplay || has_own_start);
     let alerts = Alerts::default();
+    session.work_in_slices(alerts);
     let is_restored = autosave::restore_after_reload(session);
     if !is_restored {
         alerts.page.set(url_options::apply_route(session, &route));

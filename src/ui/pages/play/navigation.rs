@@ -13,8 +13,10 @@ use conclave_formats::url::{Page, RunSpec};
 use conclave_state::teaching_tool::TeachingTool;
 use leptos::prelude::*;
 
-/// Opens each new Play URL in place. A lab trial or a tool needs a new page, so it calls `reopen`.
+/// Opens each new Play URL in place. A lab trial or a tool needs a new page, so it calls `reopen`. A URL can name a far
+/// position, so the session works in slices from now on.
 pub fn listen(session: Session, alerts: Alerts, reopen: Callback<()>) {
+    session.work_in_slices(alerts);
     let navigation = LatestTask::default();
     add_window_listener("hashchange", move || {
         navigation.start(async move {

@@ -66,7 +66,7 @@ pub fn with_history_entry<R>(session: Session, change: impl FnOnce() -> R) -> R 
 }
 
 fn write_url(session: Session, fragment: &str) {
-    if history::is_navigation_pending() {
+    if history::is_navigation_pending() || session.is_working() {
         return;
     }
     let fragment = with_kept_query(session, fragment);
@@ -130,6 +130,10 @@ pub fn start(session: Session) {
     }
     render_effect(move || {
         session.panel_tick().track();
+        // A position on the way to another one isn't worth keeping.
+        if session.work_progress().read().is_some() {
+            return last_key.set_value(None);
+        }
         let is_paused = !session.playing().get();
         let key = SaveKey {
             generation: session.generation().get(),
@@ -235,6 +239,9 @@ fn update_crash_links(session: Session) {
 pub fn save_to_storage(session: Session) {
     // After a crash, the user chooses where to resume.
     if document().document_element().is_some_and(|root| root.has_attribute("data-failure")) {
+        return;
+    }
+    if session.is_working() {
         return;
     }
     let fragment = with_kept_query(session, &url_fragment(session));

@@ -4,6 +4,7 @@
 
 mod commands;
 mod gestures;
+mod long_work;
 mod playback;
 mod queries;
 mod signals;
@@ -13,6 +14,8 @@ pub mod story;
 use super::announcer::Announcer;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::scope::Scope;
+use crate::ui::browser::timers::Timer;
+use crate::ui::widgets::alert_bar::Alerts;
 use conclave_engine::sim::{Changes, Simulation};
 use conclave_formats::Setup;
 use conclave_state::open_run::{OpenRun, Outcome, Pacer};
@@ -41,6 +44,9 @@ pub(super) struct SessionState {
     gestures: GestureState,
     /// What Back and Next do while the user goes step by step. It receives `true` for Next.
     on_step: Cell<Option<Callback<bool>>>,
+    next_slice: Timer,
+    /// Where long work reports its warnings.
+    alerts: Cell<Option<Alerts>>,
     /// The parameters, such as `&theme=dark`, that autosave appends to every URL fragment.
     pub kept_query: RefCell<String>,
 }
@@ -59,6 +65,8 @@ impl Session {
             is_guiding: Cell::new(false),
             gestures: GestureState::default(),
             on_step: Cell::new(None),
+            next_slice: Timer::default(),
+            alerts: Cell::new(None),
             kept_query: RefCell::default(),
         })));
         session.publish();
@@ -132,6 +140,7 @@ impl Session {
         if update.replaces_run {
             state.announcer.clear_alerts();
         }
+        self.follow_work(update.warnings);
         for outcome in update.outcomes {
             match outcome {
                 Outcome::Notice(text) => self.show_notice(text),

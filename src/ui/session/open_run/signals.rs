@@ -1,6 +1,7 @@
 //! The session's signals. Only this file can write to them.
 
 use super::Session;
+use conclave_engine::playback::Percent;
 use conclave_engine::sim::{Fault, Micros};
 use conclave_formats::Setup;
 use conclave_render::story::Hold;
@@ -45,6 +46,7 @@ pub struct Signals {
     is_speed_fixed: Published<bool>,
     is_slowed: Published<bool>,
     fast_forward: Published<u32>,
+    work_progress: Published<Option<Percent>>,
     selected: Published<Option<Selection>>,
     now: Published<Micros>,
     coarse_now: Published<Micros>,
@@ -70,6 +72,7 @@ impl Signals {
             is_speed_fixed: Published::new(false),
             is_slowed: Published::new(false),
             fast_forward: Published::new(1),
+            work_progress: Published::new(None),
             selected: Published::new(None),
             now: Published::new(0),
             coarse_now: Published::new(0),
@@ -90,6 +93,7 @@ impl Signals {
         self.steps_offered.set_if_changed(run.offers_steps());
         self.is_slowed.set_if_changed(run.is_slowed());
         self.fast_forward.set_if_changed(run.fast_forward());
+        self.work_progress.set_if_changed(run.work_progress());
         if update.sets_playing {
             self.playing.set(run.is_playing());
         }
@@ -173,6 +177,11 @@ impl Session {
     /// A multiplier on the playback speed, raised to skip the idle time after an action.
     pub fn fast_forward(self) -> ReadSignal<u32> {
         self.state().signals.fast_forward.reader
+    }
+
+    /// How far unfinished long work has come.
+    pub fn work_progress(self) -> ReadSignal<Option<Percent>> {
+        self.state().signals.work_progress.reader
     }
 
     pub fn selected(self) -> ReadSignal<Option<Selection>> {

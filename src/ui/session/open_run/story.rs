@@ -17,7 +17,10 @@ pub fn step(sessions: &[Session], is_forward: bool) {
 
 chunk! { controls:
     fn seek_change(sessions: Vec<Session>, is_forward: bool) -> () {
-        step_now(&sessions, is_forward);
+        match sessions[..] {
+            [session] => session.change(|run| run.step_to_change(is_forward)),
+            _ => _ = step_now(&sessions, is_forward),
+        }
     }
 }
 

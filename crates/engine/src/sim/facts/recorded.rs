@@ -121,6 +121,12 @@ impl RecordedFacts {
         self.is_reader_attentive || self.write_outages.is_ongoing()
     }
 
+    /// Whether the latest step was routine, and no account is waiting for one.
+    pub(crate) fn is_steady(&self, kernel: &Kernel, kinds: &[MessageKind]) -> bool {
+        let is_watched = self.is_attentive() || self.is_action_reader_attentive;
+        !is_watched && self.step.notes.is_empty() && !self.needs_update(kernel, kinds)
+    }
+
     fn record_violations(&mut self, sim: &dyn Simulation) {
         for status in sim.invariants().iter().filter(|status| status.verdict.violation().is_some()) {
             if self.violations.iter().all(|known| known.invariant.id != status.invariant.id) {

@@ -1,6 +1,7 @@
 //! What screen readers hear about an action, and how its account survives a replay.
 
 use super::{crash, play_until, raft, told};
+use conclave_engine::playback::Allowance;
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{Fault, MILLISECOND, SECOND, ShortText, Target};
 use conclave_state::open_run::step_story;
@@ -59,6 +60,7 @@ fn a_replay_returns_to_the_same_moment_with_the_same_accounts() {
         (player.moment(), sim.history().digest(), format!("{:?}", sim.accounts().entries()))
     };
     let before = state(&player);
-    player.replay();
+    let replay = player.begin_replay();
+    assert!(player.continue_seek(replay, &mut { Allowance::UNLIMITED }).is_break());
     assert_eq!(state(&player), before);
 }

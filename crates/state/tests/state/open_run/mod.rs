@@ -7,6 +7,7 @@ mod election_counts;
 mod fast_forward;
 mod gestures;
 mod holds;
+mod long_work;
 mod many_writes;
 mod opening;
 mod playback;

@@ -1,0 +1,120 @@
+//! Far seeks and long searches go in slices, and end where they would have in one go.
+
+use super::{FRAME, assert_told, crash, paused_at, setup};
+use conclave_engine::playback::player::Moment;
+use conclave_engine::playback::{Recording, SeekTarget};
+use conclave_engine::scenarios::{Entry, Trigger};
+use conclave_engine::sim::{Fault, HOUR, MINUTE, SECOND};
+use conclave_state::open_run::{OpenRun, step_story};
+
+/// No slice moves the player by more events than this.
+const MAX_SLICE_EVENTS: u64 = 20_000;
+
+fn sliced(mut run: OpenRun) -> OpenRun {
+    run.work_in_slices();
+    run
+}
+
+fn position(run: &OpenRun) -> (Moment, u64, String) {
+    (run.player().moment(), run.sim().history().digest(), run.headline().details.clone())
+}
+
+/// Does the remaining slices, of which there must be some.
+#[track_caller]
+fn finish(run: &mut OpenRun) {
+    assert!(run.work_progress().is_some(), "the command did all of its work at once");
+    while run.work_progress().is_some() {
+        let events = run.sim().event_count();
+        run.continue_work();
+        assert!(run.sim().event_count() < events + MAX_SLICE_EVENTS);
+    }
+}
+
+#[test]
+fn a_far_seek_reports_its_progress_and_keeps_the_time_until_it_arrives() {
+    let mut run = sliced(paused_at("raft", SECOND));
+    run.seek(5 * MINUTE);
+    let first = run.work_progress();
+    run.continue_work();
+    assert!(first < run.work_progress());
+    run.play();
+    run.advance(FRAME, 1, None);
+    assert_eq!(run.now(), SECOND);
+    finish(&mut run);
+    assert_eq!(position(&run), position(&paused_at("raft", 5 * MINUTE)));
+    assert!(run.is_playing());
+}
+
+#[test]
+fn an_action_waits_for_the_seek() {
+    let mut run = sliced(paused_at("raft", SECOND));
+    run.seek(5 * MINUTE);
+    run.apply_action(crash(1));
+    assert_eq!(run.action_count(), 0);
+    finish(&mut run);
+    assert_eq!(run.recording().actions[0].at, 5 * MINUTE);
+}
+
+#[test]
+fn canceling_pauses_on_the_way_and_drops_what_was_waiting() {
+    let mut run = sliced(paused_at("raft", SECOND));
+    run.seek(HOUR);
+    run.apply_action(crash(1));
+    run.play();
+    run.cancel_work();
+    run.continue_work();
+    assert!((2 * SECOND..5 * MINUTE).contains(&run.now()));
+    assert_eq!((run.work_progress(), run.is_playing(), run.action_count()), (None, false, 0));
+}
+
+#[test]
+fn another_seek_replaces_the_unfinished_one() {
+    let mut run = sliced(paused_at("raft", SECOND));
+    run.seek(HOUR);
+    run.seek(2 * SECOND);
+    assert_eq!(run.work_progress(), None);
+    assert_eq!(position(&run), position(&paused_at("raft", 2 * SECOND)));
+}
+
+#[test]
+fn a_link_opens_at_its_position_with_the_rest_of_its_run() {
+    let mut shared = paused_at("raft", 5 * MINUTE);
+    shared.seek(MINUTE);
+    let mut run = sliced(paused_at("zab", SECOND));
+    assert_eq!(run.open_link(&shared.link(), 0, None), Ok(Vec::new()));
+    finish(&mut run);
+    assert_eq!((position(&run), run.latest_time()), (position(&shared), 5 * MINUTE));
+    assert!(run.take_update().warnings.is_empty());
+}
+
+#[test]
+fn a_position_that_turns_out_to_be_too_far_gets_a_warning() {
+    let mut scenario = setup("raft").scenario;
+    // A long script lowers the limit on steps.
+    scenario.script = vec![Entry { trigger: Trigger::At(HOUR, HOUR), action: Fault::Heal }; 2_000];
+    let mut run = sliced(paused_at("raft", SECOND));
+    assert_eq!(run.open_recording(Recording::new(scenario), SeekTarget::At(HOUR)), Ok(true));
+    finish(&mut run);
+    assert_eq!(run.take_update().warnings.len(), 1);
+}
+
+#[test]
+fn previous_change_finds_the_same_moment_in_slices() {
+    let mut whole = paused_at("raft?n=25", 20 * SECOND);
+    step_story(&mut [&mut whole], false);
+    let mut run = sliced(paused_at("raft?n=25", 20 * SECOND));
+    run.step_to_change(false);
+    finish(&mut run);
+    assert_eq!(position(&run), position(&whole));
+    assert_told(&mut run, "is the leader");
+}
+
+#[test]
+fn a_search_for_a_milestone_leaves_the_run_where_it_is() {
+    let mut run = sliced(paused_at("raft?n=9", SECOND));
+    let before = position(&run);
+    run.seek_milestone(true);
+    finish(&mut run);
+    assert_eq!((position(&run), run.latest_time()), (before, SECOND));
+    assert_told(&mut run, "No matching milestone");
+}

@@ -1,0 +1,30 @@
+//! Gives each slice of the run's long work a task of its own, so that the browser handles input in between.
+
+use super::Session;
+use crate::ui::widgets::alert_bar::Alerts;
+use conclave_state::open_run::OpenRun;
+use leptos::prelude::*;
+
+impl Session {
+    /// Lets long work, such as a far seek, finish after its command has returned. Its warnings then go to `alerts`. The
+    /// page must show a `WorkProgress`.
+    pub fn work_in_slices(self, alerts: Alerts) {
+        self.state().alerts.set(Some(alerts));
+        self.change(OpenRun::work_in_slices);
+    }
+
+    /// Whether the run is on its way to another position.
+    pub fn is_working(self) -> bool {
+        self.with_run(|run| run.work_progress().is_some())
+    }
+
+    pub(super) fn follow_work(self, warnings: Vec<String>) {
+        let state = self.state();
+        if let Some(alerts) = state.alerts.get().filter(|_| !warnings.is_empty()) {
+            alerts.page.write().extend(warnings);
+        }
+        if self.is_working() && !state.next_slice.is_pending() {
+            state.next_slice.start(0, move || self.change(OpenRun::continue_work));
+        }
+    }
+}
