@@ -3,7 +3,7 @@
 use super::{OpenRun, Outcome};
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{MilestoneFilter, Seek, SeekTarget};
-use conclave_engine::sim::{EventId, Micros};
+use conclave_engine::sim::{Changes, EventId, Micros};
 use conclave_text::t;
 
 impl OpenRun {
@@ -41,6 +41,10 @@ impl OpenRun {
     pub fn seek_bounded(&mut self, at: SeekTarget) -> bool {
         self.set_playing(false);
         self.begin_bounded_seek(at);
+        if self.work_progress().is_some() {
+            // A page that is still opening draws its stage from here, and the headline must agree with it.
+            self.refresh(Changes::all());
+        }
         self.take_warnings().is_empty()
     }
 
