@@ -64,8 +64,7 @@ fn stranded_messages(sim: &dyn Simulation, broker: ProcessId, acknowledged: &[Ac
         let entry = sim.node(node).log().and_then(|log| log.get((message.index as usize).wrapping_sub(1)));
         entry.is_some_and(|entry| entry.value == Some(message.value))
     };
-    let held = acknowledged.iter().filter(|message| holds(broker, message));
-    let count = held.clone().filter(|message| message.is_lost).count();
+    let count = acknowledged.iter().filter(|message| message.is_lost && holds(broker, message)).count();
     if count > 0 {
         return Some(vec![t!("system-broker-lost", count), t!("system-note-lost-short", count)]);
     }
@@ -73,7 +72,12 @@ fn stranded_messages(sim: &dyn Simulation, broker: ProcessId, acknowledged: &[Ac
     if sim.write_path(broker).is_some_and(|path| path.acknowledgers.len() > 1) {
         return None;
     }
+    // Another broker is known to have the start of this log.
+    let log = sim.node(broker).log()?;
+    let other_logs = sim.nodes().filter(|node| node.id() != broker).filter_map(|node| node.log());
+    let shared = other_logs.map(|other| log.known_common_len(other)).max().unwrap_or(0) as u64;
     let others = || sim.topology().nodes().filter(|&node| node != broker);
+    let held = acknowledged.iter().filter(|message| message.index > shared && holds(broker, message));
     let count = held.filter(|message| !others().any(|node| holds(node, message))).count();
     (count > 0).then(|| vec![t!("system-broker-unreplicated", count), t!("system-broker-unreplicated-short", count)])
 }
