@@ -121,6 +121,12 @@ impl RecordedFacts {
         self.is_reader_attentive || self.write_outages.is_ongoing()
     }
 
+    /// Whether the latest step was routine, and no account is waiting for one.
+    pub(crate) fn is_steady(&self, kernel: &Kernel, kinds: &[MessageKind]) -> bool {
+        let is_watched = self.is_attentive() || self.is_action_reader_attentive;
+        !is_watched && self.step.notes.is_empty() && !self.needs_update(kernel, kinds)
+    }
+
     fn record_violations(&mut self, sim: &dyn Simulation) {
         for status in sim.invariants().iter().filter(|status| status.verdict.violation().is_some()) {
             if self.violations.iter().all(|known| known.invariant.id != status.invariant.id) {
@@ -138,10 +144,9 @@ impl RecordedFacts {
             let earlier_step_downs = self.step_downs.len();
             if before.role == Role::Leader && after.role != Role::Leader && kernel.statuses[slot] != Status::Down {
                 self.step_downs.push(StepDown::new(sim, &self.step, node, before.term));
-                // Only a violation can replace an entry that is already known to be committed.
-                let known = if self.violations.is_empty() { self.commits.known_prefix() } else { 0 };
-                let inspection = sim.inspect_from(node, known);
-                self.commits.remember(inspection.replica.as_ref(), inspection.skipped_entries);
+                if let Some(log) = sim.node(node).log() {
+                    self.commits.remember(log);
+                }
             }
             self.candidate_transitions += u64::from(before != after && after.role == Role::Candidate);
             if before != after || self.step.process == Some(node) {

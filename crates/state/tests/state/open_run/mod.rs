@@ -7,6 +7,8 @@ mod election_counts;
 mod fast_forward;
 mod gestures;
 mod holds;
+mod long_work;
+mod many_writes;
 mod opening;
 mod playback;
 mod saving;
