@@ -40,9 +40,9 @@ test("shared code goes to the pack of its first user, and large pieces get their
 });
 
 test("only neighboring style sheets are bundled, so the cascade keeps its order", () => {
-  const bundles = bundleStyles(["tokens", "base", "dialogs", "why", "frame"].map((name) => `style/${name}.css`));
+  const bundles = bundleStyles(["tokens", "base", "menus", "sheets", "frame"].map((name) => `style/${name}.css`));
   assert.deepEqual(
     bundles.map(({ sheets }) => sheets),
-    [["tokens", "base"], ["dialogs", "why"], ["frame"]],
+    [["tokens", "base"], ["menus", "sheets"], ["frame"]],
   );
 });

@@ -6,7 +6,7 @@ import { temporaryFolder } from "./temporary_folder.mjs";
 test("scripts are found without Git, unless they are exempt, ignored or in a build directory", (t) => {
   const root = temporaryFolder(t, {
     ".gitignore": "/target/\n",
-    "assets/boot.js": "",
+    "assets/rescue.js": "",
     "assets/new.js": "",
     "bin/deploy": "#!/usr/bin/env bash\n",
     "custom-target/CACHEDIR.TAG": "",

@@ -4,10 +4,10 @@
 
 mod commands;
 mod gestures;
-mod long_work;
 mod playback;
 mod queries;
 mod signals;
+mod sliced_work;
 mod steps;
 pub mod story;
 
