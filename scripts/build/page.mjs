@@ -48,7 +48,8 @@ export function writePage(folder, program, moduleBytes) {
   });
   // Below a style sheet, the largest download would wait for it.
   const module = `<link rel="preload" href="./${program}_bg.wasm" as="fetch" type="application/wasm" crossorigin>\n`;
-  const script = `<link rel="modulepreload" href="./${program}.js">\n`;
+  // Browsers put off a script at the end of the page until the style sheets have arrived.
+  const script = `<link rel="preload" href="./boot.js" as="script">\n`;
   writeFileSync(join(folder, "index.html"), page.replace('<link rel="stylesheet"', `${module}${script}$&`));
 }
 

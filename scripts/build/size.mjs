@@ -28,7 +28,8 @@ export function measureDownloads(dist) {
   const files = readdirSync(join(dist, folder));
   const largest = (/** @type {RegExp} */ name) =>
     Math.max(...files.filter((file) => name.test(file)).map((file) => size(join(folder, file))));
-  return { visitKiB: Math.sumPrecise(visitFiles(dist).map(size)), openingKiB: largest(/\d/) + largest(/^\D+$/) };
+  const visitKiB = visitFiles(dist).reduce((sum, file) => sum + size(file), 0);
+  return { visitKiB, openingKiB: largest(/\d/) + largest(/^\D+$/) };
 }
 
 /** @param {string} dist */
