@@ -7,7 +7,7 @@ page-title = Conclave: leader election, simulated
 page-description = An interactive leader election simulator. Crash nodes and partition the network to see re-election, split brain and fencing in Raft, Paxos, Zab and five other algorithms.
 page-loading = Loading the simulator
 # Shown if the user presses something while the recorded opening plays.
-page-press-received = One moment. This will happen as soon as the simulator has loaded.
+page-press-received = One moment, the simulator is still loading.
 page-noscript = Conclave runs in your browser and needs JavaScript and WebAssembly.
 page-noscript-guide = You can read the guide to leader election without them.
 

@@ -87,13 +87,41 @@ test("an early press is marked, and happens once, at the moment that was on scre
   const start = await openEarly(page);
   await opening.button("Crash N1").dblclick();
   await expect(opening.earlyPresses).toHaveText(["Crash N1"]);
-  await expect(new LoadingScreen(page).status).toContainText("as soon as the simulator has loaded");
+  await expect(new LoadingScreen(page).status).toContainText("still loading");
   const time = await opening.time();
   await opening.button("Share").click();
   expect(await opening.time()).toBe(time);
   await start();
   await expect(play.stage.crashedNodes).toHaveCount(1);
   await expect(new ShareDialog(page).output).toBeVisible();
+});
+
+test.describe("after the election", () => {
+  test.use({ contextOptions: { reducedMotion: "reduce" } });
+
+  test("each early press does what its button said", async ({ page }) => {
+    const [opening, play] = [new Opening(page), new PlayPage(page)];
+    const start = await openEarly(page);
+    await expect(opening.title).toBeVisible();
+    await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
+    await opening.button("Crash N1").click();
+    await opening.button("Crash the leader").click();
+    await opening.button("Menu").click();
+    await page.keyboard.press("Escape");
+    await expect(opening.earlyPresses).toHaveText(["Crash the leader", "Crash N1"]);
+    await start();
+    await waitInPage(page, 200);
+    await expect(play.stage.crashedNodes).toHaveAccessibleName(/^N1/);
+    await expect(play.playButton).toHaveAccessibleName("Play");
+    await expect(play.menu).toBeHidden();
+  });
+
+  test("an early press that can be repeated counts each time", async ({ page }) => {
+    const start = await openEarly(page);
+    await new Opening(page).button("Write to N1").click({ clickCount: 2 });
+    await start();
+    await expect(new PlayPage(page).stage.client).toContainText("x=2");
+  });
 });
 
 test("early typing and the focus carry over", async ({ page }) => {

@@ -11,6 +11,8 @@ import { fetchPage, hasOpening, isStill } from "./recording.js";
 
 /** As in the simulator, a stalled frame doesn't make the run jump ahead. */
 const MAX_FRAME_MS = 100;
+/** The longest wait for the simulator's timeline. */
+const MAX_CANVAS_FRAMES = 30;
 
 const nextFrame = () => /** @type {Promise<number>} */ (new Promise(requestAnimationFrame));
 
@@ -51,40 +53,48 @@ function resumesEarlierVisit() {
  * @param {RecordedPicture} picture
  */
 async function play(root, page, picture) {
-  let isHeld = isStill;
-  const presses = new EarlyPresses(root, (holdsRun) => {
-    if (hasFailed()) return;
-    isHeld ||= holdsRun;
-    showProgress("{{page-press-received}}");
+  const presses = new EarlyPresses(root, (isWaiting) => {
+    if (isWaiting) showProgress("{{page-press-received}}");
+    else if (!hasFailed()) loading.hidden = true;
   });
   root.className = "";
   loading.role = "region";
   let position = 0;
+  /** @type {number | undefined} */
   let previousTime;
-  while (loading.isConnected) {
-    if (currentRoute() !== "default") {
-      root.remove();
-      loading.role = "main";
-      return showProgress("{{page-loading}}");
-    }
+  const playFrame = async () => {
     page.draw(position);
     picture.draw(position);
+    const wasLoading = loading.isConnected;
     const time = await nextFrame();
-    if (!isHeld) position += Math.min(time - (previousTime ?? time), MAX_FRAME_MS);
+    // The simulator's clock starts with the first frame after it has taken over.
+    const isPaused = isStill || (presses.holdsRun && !hasFailed()) || wasLoading !== loading.isConnected;
+    if (!isPaused) position += Math.min(time - (previousTime ?? time), MAX_FRAME_MS);
     previousTime = time;
+  };
+  while (loading.isConnected && currentRoute() === "default") {
+    if (position > picture.duration && loading.hidden) showProgress("{{page-loading}}");
+    await playFrame();
   }
-  await handOver(root, presses);
+  if (loading.isConnected) {
+    root.remove();
+    loading.role = "main";
+    return showProgress("{{page-loading}}");
+  }
+  await handOver(root, presses, playFrame);
 }
 
 /**
  * @param {HTMLElement} root
  * @param {EarlyPresses} presses
+ * @param {() => Promise<void>} playFrame Keeps the opening in step with the simulator behind it.
  */
-async function handOver(root, presses) {
-  // The simulator's timeline is painted one frame after its page.
-  await nextFrame();
-  // Its nodes and labels are new, but must not be seen to appear.
+async function handOver(root, presses, playFrame) {
   const app = /** @type {HTMLElement} */ (document.querySelector("body > .held"));
+  // The timeline's canvas gets its width with its first image, which reaches the screen a little later.
+  for (let frame = 0; frame < MAX_CANVAS_FRAMES && app.querySelector("canvas:not([width])"); frame++) await playFrame();
+  await playFrame();
+  // The simulator's nodes and labels are new, but must not be seen to appear.
   for (const animation of app.getAnimations({ subtree: true })) animation.finish();
   // A press that has begun must also end in the opening.
   root.className = "waiting";

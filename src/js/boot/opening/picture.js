@@ -25,6 +25,11 @@ export class RecordedPicture {
     new ResizeObserver(() => this.#fit().catch(() => {})).observe(this.#frame);
   }
 
+  /** In real milliseconds. */
+  get duration() {
+    return this.#shown?.clock.duration ?? 0;
+  }
+
   /** @param {number} position In real milliseconds. */
   draw(position) {
     if (!this.#shown) return;

@@ -5,16 +5,26 @@ const CONTROLS = "button, a, input, select, [role=slider], .stage";
 const SURFACES = ".stage, [role=slider]";
 /** These only open something. Any other press is about the moment on screen, so the run waits there. */
 const OPENERS = ".site-header *, [aria-haspopup], [aria-controls]";
+/** These open a menu or a dialog, which a press on any other button would close. */
+const POPUPS = ".site-header button, [aria-haspopup]";
 /** The keys that can be shortcuts. Enter and Tab work as in any page. */
 const SHORTCUT = /^(.|Arrow(Left|Right)|Page(Up|Down))$/;
 /** A tap's click comes this soon after the finger has lifted. */
 const CLICK_DELAY_MS = 100;
+/** As in src/ui/features/stage/pointer_input.rs. */
+const CLICK_SLOP_PX = 12;
 
-/** @typedef {{ name: string, repeat: (control: HTMLElement) => void }} Press */
+/**
+ * @typedef {object} Press
+ * @property {string} name Identifies the control. It is empty for a key.
+ * @property {(control: HTMLElement) => void} repeat
+ * @property {Element} [mark] Shows that the press is waiting.
+ * @property {boolean} [opensPopup]
+ */
 
 export class EarlyPresses {
   #root;
-  #onPress;
+  #report;
   /** @type {Press[]} */
   #presses = [];
   /** @type {{ surface: Element, events: PointerEvent[] } | undefined} */
@@ -23,11 +33,11 @@ export class EarlyPresses {
 
   /**
    * @param {HTMLElement} root
-   * @param {(holdsRun: boolean) => void} onPress
+   * @param {(isWaiting: boolean) => void} report Is told whether any press is waiting, after each change.
    */
-  constructor(root, onPress) {
+  constructor(root, report) {
     this.#root = root;
-    this.#onPress = onPress;
+    this.#report = report;
     const listeners = new AbortController();
     this.stopListening = () => listeners.abort();
     root.addEventListener("click", (event) => this.#onClick(event));
@@ -37,6 +47,11 @@ export class EarlyPresses {
       root.addEventListener(type, (event) => this.#onPointer(event));
     }
     addEventListener("keydown", (event) => this.#onKey(event), { capture: true, signal: listeners.signal });
+  }
+
+  /** Whether a waiting press is about the moment on screen. */
+  get holdsRun() {
+    return this.#presses.some(({ mark }) => !mark?.matches(OPENERS));
   }
 
   /** Whether a pointer is down, or the list of speeds is open. */
@@ -68,14 +83,21 @@ export class EarlyPresses {
     }
   }
 
-  /**
-   * @param {Element} control
-   * @param {Press["repeat"]} repeat
-   */
-  #add(control, repeat) {
-    this.#presses.push({ name: nameOf(control), repeat });
-    if (!control.matches(SURFACES)) control.classList.add("pressed-early");
-    this.#onPress(!control.matches(OPENERS));
+  /** @param {Press[]} presses */
+  #setPresses(presses) {
+    for (const { mark } of this.#presses) mark?.classList.remove("pressed-early");
+    for (const { mark } of presses) mark?.classList.add("pressed-early");
+    this.#presses = presses;
+    this.#report(presses.length > 0);
+  }
+
+  /** @param {Press} press */
+  #add(press) {
+    this.#setPresses([...this.#presses, press]);
+  }
+
+  #dropPopups() {
+    this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
   }
 
   /** @param {MouseEvent} event */
@@ -83,29 +105,30 @@ export class EarlyPresses {
     const button = /** @type {Element} */ (event.target).closest("button, .skip-link");
     if (!button) return;
     event.preventDefault();
-    // A second press would close the menu that the first one opens.
-    if (this.#presses.some(({ name }) => name === nameOf(button))) return;
-    this.#add(button, (control) => {
-      // This closes the menu that an earlier press opened.
-      control.dispatchEvent(new PointerEvent("pointerdown", { bubbles: true }));
-      control.click();
-    });
+    this.#dropPopups();
+    // A second press would close the panel that the first one opens.
+    if (button.matches(OPENERS) && this.#presses.some(({ mark }) => mark === button)) return;
+    const label = labelOf(button);
+    // After an earlier press, the same button may do something else, such as Restart instead of Crash.
+    const repeat = (/** @type {HTMLElement} */ control) =>
+      control.isConnected && labelOf(control) === label && control.click();
+    this.#add({ name: nameOf(button), repeat, mark: button, opensPopup: button.matches(POPUPS) });
   }
 
   /** @param {Event} event */
   #onChange({ target }) {
     if (!(target instanceof HTMLSelectElement)) return;
     const { value } = target;
-    this.#add(target, (control) => {
+    const repeat = (/** @type {HTMLElement} */ control) =>
       Object.assign(control, { value }).dispatchEvent(new Event("change", { bubbles: true }));
-    });
+    this.#add({ name: nameOf(target), repeat, mark: target });
   }
 
   /** @param {SubmitEvent} event */
   #onSubmit(event) {
     event.preventDefault();
     const field = /** @type {HTMLFormElement} */ (event.target).elements[0];
-    this.#add(field, (control) => control.closest("form")?.requestSubmit());
+    this.#add({ name: nameOf(field), repeat: (control) => control.closest("form")?.requestSubmit(), mark: field });
   }
 
   /** @param {PointerEvent} event */
@@ -124,29 +147,33 @@ export class EarlyPresses {
     this.#releasedAt = performance.now();
     this.#stroke = undefined;
     if (!stroke || event.type !== "pointerup") return;
-    this.#markPoint(stroke.events[0]);
-    this.#add(stroke.surface, (control) => {
+    const [start] = stroke.events;
+    const repeat = (/** @type {HTMLElement} */ control) => {
       for (const original of stroke.events) control.dispatchEvent(new PointerEvent(original.type, original));
       control.dispatchEvent(new PointerEvent("click", event));
-    });
+    };
+    const isTap = Math.hypot(event.x - start.x, event.y - start.y) <= CLICK_SLOP_PX;
+    const opensPopup = isTap && stroke.surface.matches(".stage");
+    this.#add({ name: nameOf(stroke.surface), repeat, mark: this.#createRing(start), opensPopup });
   }
 
   /**
-   * Draws a ring around the node at the pointer, or else around the pointer.
+   * Creates a ring around the node at the pointer, or else around the pointer.
    *
    * @param {PointerEvent} event
    */
-  #markPoint({ x, y }) {
+  #createRing({ x, y }) {
     const body = document.elementsFromPoint(x, y).find((element) => element.matches(".st-part-body *"));
     const box = body?.closest(".st-part-body")?.getBoundingClientRect() ?? new DOMRect(x, y);
-    const mark = Object.assign(document.createElement("div"), { className: "pressed-early press-mark" });
+    const mark = Object.assign(document.createElement("div"), { className: "press-mark" });
     const [left, top, width] = [box.x + box.width / 2, box.y + box.height / 2, box.width].map((px) => `${px}px`);
     Object.assign(mark.style, { left, top, width });
-    this.#root.append(mark);
+    return this.#root.appendChild(mark);
   }
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
+    if (event.key === "Escape") return this.#dropPopups();
     const isTyping = /** @type {Element} */ (event.target).matches("input, select, #loading *");
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
     if (!this.#root.isConnected || isTyping || hasModifier || !SHORTCUT.test(event.key)) return;
@@ -155,9 +182,17 @@ export class EarlyPresses {
     const field = this.#root.querySelector("input");
     if (event.key === "/" && field?.offsetParent) return field.focus();
     if (event.repeat) return;
-    this.#presses.push({ name: "", repeat: (app) => app.dispatchEvent(new KeyboardEvent("keydown", event)) });
-    this.#onPress(true);
+    this.#add({ name: "", repeat: (app) => app.dispatchEvent(new KeyboardEvent("keydown", event)) });
   }
+}
+
+/**
+ * What a button says that it does. The clock says the time instead.
+ *
+ * @param {Element} button
+ */
+function labelOf(button) {
+  return button.getAttribute("data-act") ?? button.ariaLabel ?? button.textContent;
 }
 
 /**
