@@ -12,7 +12,7 @@ import { gzipSync } from "node:zlib";
 export function visitFiles(dist) {
   const page = readFileSync(join(dist, "index.html"), "utf8");
   const tags = page.split("<").filter((tag) => /^(script|link(?! rel="(later|alternate)"))/.test(tag));
-  const named = tags.flatMap((tag) => [...tag.matchAll(/ (?:href|src)="([^"]+)"/g)].map(([, url]) => url));
+  const named = tags.flatMap((tag) => [...tag.matchAll(/ (?:href|src|data-module)="([^"]+)"/g)].map(([, url]) => url));
   const downloads = JSON.parse(page.match(/<meta name="downloads" content='([^']+)'/)?.[1] ?? "");
   return [...new Set(["index.html", ...named, ...downloads.default].map((url) => url.replace(/^\.\//, "")))];
 }

@@ -91,6 +91,8 @@ console.error = (message) => {
 };
 simulateBrowser();
 await startApp();
+// A snapshot has no IDs.
+document.querySelector(".skip-link")?.setAttribute("href", "#opening");
 let shown = await playFrame();
 const html = toHtml(shown);
 const patches = [];

@@ -107,7 +107,7 @@ fn install(page: PageContext) -> Callback<Region, AnyView> {
     autosave::set_appearance_query(session, appearance_query);
     // The untouched default run needs no autosave, so load it at the first sign of interaction.
     let needs_autosave = RwSignal::new(!is_default_route || early_actions::save_on_unload(session));
-    for event in ["pointerover", "keydown", "click"] {
+    for event in ["pointermove", "pointerdown", "keydown", "click"] {
         add_window_listener(event, move || needs_autosave.set_if_changed(true));
     }
     let needs_answers = Signal::derive(move || needs_autosave.get() || session.undoable_action().with(Option::is_some));
