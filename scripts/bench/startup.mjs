@@ -37,7 +37,8 @@ function markStartup([moves, acts]) {
   const onFrame = () => {
     const ring = document.querySelector(".stage .st-timer")?.outerHTML;
     if (previousRing && ring !== previousRing) performance.mark(moves);
-    if (document.querySelector(".action-bar button, .embed button") && !document.querySelector("#opening")) performance.mark(acts);
+    if (document.querySelector(".action-bar button, .embed button") && !document.querySelector("#opening"))
+      performance.mark(acts);
     previousRing = ring;
     requestAnimationFrame(onFrame);
   };

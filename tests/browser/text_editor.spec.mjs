@@ -200,3 +200,18 @@ test("editing the URL keeps an applied file, or says that the new run is without
   await page.goto("./#/play/zab?t=1s");
   await expect(play.notice).toContainText("without your scenario file");
 });
+
+test("an applied file survives a reload on the way to a distant time", async ({ page }) => {
+  const editor = new TextEditor(page);
+  const text = "# Mine\nalgorithm: raft\nnodes: 25\nseed: 7\nscript:\n  - { at: 2s, crash: leader } # Boom\n";
+  await editor.open();
+  await editor.field.fill(text);
+  await editor.apply.click();
+  await editor.close();
+  await expect(page).toHaveURL(/s=1\./);
+  await page.goto(`${page.url()}&t=3000s`);
+  await expect(page.locator(".work-progress")).toBeVisible();
+  await new PlayPage(page).reload();
+  await editor.open();
+  await expect(editor.field).toHaveValue(text);
+});

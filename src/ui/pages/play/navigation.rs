@@ -46,6 +46,7 @@ fn open_current_url(session: Session, alerts: Alerts, reopen: Callback<()>) {
     };
     autosave::save_to_storage(session);
     history::mark_active();
+    session.dismiss_notice();
     Overlays::from_context().panels.open_shared_tabs(&route.view.tabs);
     if autosave::restore_from_history(session) {
         return alerts.page.set(Vec::new());

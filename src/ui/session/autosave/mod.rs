@@ -241,7 +241,8 @@ pub fn save_to_storage(session: Session) {
     if document().document_element().is_some_and(|root| root.has_attribute("data-failure")) {
         return;
     }
-    if session.is_working() {
+    // On the way to a distant position, the URL still has that position. It never has the user's file.
+    if session.is_working() && session.with_run(|run| run.source().is_none()) {
         return;
     }
     let fragment = with_kept_query(session, &url_fragment(session));
