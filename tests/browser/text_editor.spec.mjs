@@ -201,17 +201,28 @@ test("editing the URL keeps an applied file, or says that the new run is without
   await expect(play.notice).toContainText("without your scenario file");
 });
 
-test("an applied file survives a reload on the way to a distant time", async ({ page }) => {
-  const editor = new TextEditor(page);
-  const text = "# Mine\nalgorithm: raft\nnodes: 25\nseed: 7\nscript:\n  - { at: 2s, crash: leader } # Boom\n";
-  await editor.open();
-  await editor.field.fill(text);
-  await editor.apply.click();
-  await editor.close();
-  await expect(page).toHaveURL(/s=1\./);
-  await page.goto(`${page.url()}&t=3000s`);
-  await expect(page.locator(".work-progress")).toBeVisible();
-  await new PlayPage(page).reload();
-  await editor.open();
-  await expect(editor.field).toHaveValue(text);
-});
+const INTERRUPTIONS = {
+  "a reload": (page) => new PlayPage(page).reload(),
+  "another page and Back": async (page) => {
+    await new PlayPage(page).navLink("Learn").click();
+    await expect(page.locator(".learn-cards").first()).toBeVisible();
+    await page.goBack();
+    await expect(new PlayPage(page).stage.nodes).toHaveCount(25);
+  },
+};
+for (const [name, interrupt] of Object.entries(INTERRUPTIONS)) {
+  test(`an applied file survives ${name} on the way to a distant time`, async ({ page }) => {
+    const editor = new TextEditor(page);
+    const text = "# Mine\nalgorithm: raft\nnodes: 25\nseed: 7\nscript:\n  - { at: 2s, crash: leader } # Boom\n";
+    await editor.open();
+    await editor.field.fill(text);
+    await editor.apply.click();
+    await editor.close();
+    await expect(page).toHaveURL(/s=1\./);
+    await page.goto(`${page.url()}&t=3000s`);
+    await expect(page.locator(".work-progress")).toBeVisible();
+    await interrupt(page);
+    await editor.open();
+    await expect(editor.field).toHaveValue(text);
+  });
+}
