@@ -13,6 +13,10 @@ fn main() -> io::Result<()> {
     }
     let is_web_app =
         env::var_os("CARGO_FEATURE_UI").is_some() && env::var("TARGET").is_ok_and(|name| name.starts_with("wasm"));
+    if is_web_app {
+        // wasm-bindgen reads this section, which stripping the development build would remove.
+        println!("cargo:rustc-link-arg-bins=--keep-section=target_features");
+    }
     if is_web_app && env::var_os("CARGO_CFG_ERASE_COMPONENTS").is_none() {
         println!("cargo:warning=Add `--cfg erase_components` to RUSTFLAGS, or the web app will be much larger.");
     }

@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { setImmediate as nextTask } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { GlobalRegistrator } from "@happy-dom/global-registrator";
+import { PLAY_BUTTON } from "../../src/js/boot/opening/page.js";
 import { listChanges, snapshot, toHtml } from "./patches.mjs";
 import { SvgCanvas } from "./svg-canvas.mjs";
 
@@ -85,6 +86,15 @@ async function playFrame() {
   });
 }
 
+/** Presses the Play button, and lists its changes. */
+async function pressPlayButton() {
+  const button = /** @type {HTMLElement} */ (document.querySelector(PLAY_BUTTON));
+  const before = snapshot(button);
+  button.click();
+  await nextTask();
+  return listChanges(before, snapshot(button));
+}
+
 // The app only logs some of its errors, and would then wait forever.
 console.error = (message) => {
   throw new Error(`The app failed while its opening was recorded: ${message}`);
@@ -101,4 +111,5 @@ for (let frame = 1; frame < frames; frame++) {
   for (const change of listChanges(shown, next)) patches.push([frame * frameMs, ...change]);
   shown = next;
 }
-parentPort?.postMessage({ html, patches });
+const playButtonChanges = [await pressPlayButton(), await pressPlayButton()];
+parentPort?.postMessage({ html, patches, playButtonChanges });

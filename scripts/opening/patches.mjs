@@ -3,18 +3,18 @@ import { escapeHtml } from "../pages/html.mjs";
 
 /**
  * @typedef {{ tag: string, attributes: Record<string, string>, children: (Snapshot | string)[] }} Snapshot
- * @typedef {[path: number[], attribute: string | null, value: string | null]} Change
+ * @typedef {import("../../src/js/boot/opening/recording.js").Change} Change
  */
 
 /**
  * @param {Element} element
- * @param {(element: Element) => Snapshot | undefined} substitute Can give another snapshot for any element.
+ * @param {(element: Element) => Snapshot | undefined} [substitute] Can give another snapshot for any element.
  * @returns {Snapshot} It has no comments, and no IDs, which would clash with the simulator's.
  */
 export function snapshot(element, substitute) {
   const attributes = [...element.attributes].filter(({ name }) => name !== "id");
   return (
-    substitute(element) ?? {
+    substitute?.(element) ?? {
       tag: element.localName,
       attributes: Object.fromEntries(attributes.map(({ name, value }) => [name, value])),
       children: [...element.childNodes]

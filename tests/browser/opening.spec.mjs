@@ -96,6 +96,38 @@ test("an early press is marked, and happens once, at the moment that was on scre
   await expect(new ShareDialog(page).output).toBeVisible();
 });
 
+test("an early Pause turns into Play, which lets the opening go on", async ({ page }) => {
+  const [opening, play] = [new Opening(page), new PlayPage(page)];
+  const start = await openEarly(page);
+  await opening.button("Pause").click();
+  const time = await opening.time();
+  await opening.button("Play").click();
+  await expect.poll(() => opening.time()).toBeGreaterThan(time);
+  await page.keyboard.press("Space");
+  await expect(opening.button("Play")).toBeVisible();
+  await start();
+  await expect(play.playButton).toHaveAccessibleName("Play");
+});
+
+test("an early press stays marked until what it opens has arrived", async ({ page }) => {
+  const start = await openEarly(page);
+  const dialogCode = await holdDownloads(page, /-share\.wasm$/);
+  await new Opening(page).button("Share").click();
+  await start();
+  const button = page.getByRole("button", { name: "Share" });
+  await expect(button).toHaveCSS("outline-style", "dotted");
+  await expect(page.locator("html")).toHaveAttribute("data-downloading");
+  dialogCode.release();
+  await expect(new ShareDialog(page).output).toBeVisible();
+  await expect(page.locator(".pressed-early, [data-downloading]")).toHaveCount(0);
+});
+
+test("a link with another site's tracking parameters gets the opening", async ({ page }) => {
+  const start = await openEarly(page, "./?utm_source=newsletter&ref=blog");
+  await expect(new Opening(page).title).toBeVisible();
+  await start();
+});
+
 test.describe("after the election", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
 

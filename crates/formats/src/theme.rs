@@ -1,6 +1,6 @@
 //! The color theme of the web app and of exported images.
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub enum Theme {
     /// Follows the viewer's `prefers-color-scheme` setting.
     #[default]

@@ -14,7 +14,7 @@ const HEADLESS_BUDGET_FACTOR: u64 = 2;
 const DEFAULT_LENGTH: Micros = SECOND;
 
 /// An inclusive range of simulated time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
 pub struct TimeSpan {
     pub from: Micros,
     pub to: Micros,

@@ -4,6 +4,16 @@
 /** The fragments of `is_default_route` in src/ui/browser/history.rs. */
 const DEFAULT_FRAGMENT = /^(#(\/(play(\/(raft)?)?)?)?)?$/;
 
+/** What other sites add to their links. */
+const TRACKING_PARAMETER = /^(utm_\w+|ref|fbclid|gclid)=/;
+
+/** Removes a query that only says where the visitor came from, so that such a visit gets the default run's opening. */
+export function removeTrackingQuery() {
+  const { pathname, search, hash } = location;
+  const parameters = search.slice(1).split("&");
+  if (parameters.every((it) => TRACKING_PARAMETER.test(it))) history.replaceState(history.state, "", pathname + hash);
+}
+
 /** @returns {"default" | "play" | "embed" | "other"} */
 export function currentRoute() {
   const { search, hash } = location;

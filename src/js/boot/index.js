@@ -1,5 +1,5 @@
 // Starts the simulator, or says why it can't. This is a file of its own, so that the page needs no inline script.
-import { currentRoute, requestDownloads } from "./downloads.js";
+import { currentRoute, removeTrackingQuery, requestDownloads } from "./downloads.js";
 import { showFailure, showProgress, trackProgress } from "./loading.js";
 import { playOpening } from "./opening/index.js";
 
@@ -30,6 +30,8 @@ function fail(error) {
 // The custom element learns from this that the server sends the page as HTML.
 if (/[?&]host=element\b/.test(location.hash)) parent.postMessage({ conclave: 1, event: "booting" }, "*");
 addEventListener("conclave-load-failed", () => fail(new Error("the text catalogs could not be loaded")));
+
+removeTrackingQuery();
 
 // A script runs after the style sheets before it have loaded or failed.
 if (getComputedStyle(document.documentElement).getPropertyValue("--header-height")) {

@@ -23,7 +23,12 @@ export function showFailure(text, { offersRetry = false } = {}) {
   const button = document.createElement("button");
   button.className = "btn primary";
   button.textContent = "{{page-retry}}";
-  button.addEventListener("click", () => location.reload());
+  button.addEventListener("click", () => {
+    // The page stays on screen until the server has answered.
+    button.remove();
+    status.textContent = "{{page-loading}}";
+    location.reload();
+  });
   status.after(button);
 }
 

@@ -9,6 +9,7 @@ use crate::ui::browser::workers::task::TaskKind;
 use crate::ui::features::code_editor::run_script_job;
 use crate::ui::features::counterexamples::worker::run_search_round;
 use crate::ui::features::log_import::worker_task::run_log_task;
+use crate::ui::features::share::{background, run_figure_job, run_image_job};
 use crate::ui::pages::lab::worker::run_lab_job;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
@@ -31,15 +32,19 @@ pub async fn work(task: JsValue, tell: Function) -> Result<JsValue, JsValue> {
 async fn dispatch(task: JsValue, tell: Function) -> Result<Result<JsValue, JsValue>, ChunkLoadError> {
     catalogs::load_startup().await?;
     let kind = TaskKind::of(&task).unwrap_or(TaskKind::Trials);
-    if kind != TaskKind::Logs {
+    match kind {
+        TaskKind::Logs => {}
+        TaskKind::Image | TaskKind::Figure => background::load_engine(&task).await?,
         // An experiment or a scenario file may name any protocol.
-        load_all_protocols().await?;
+        _ => load_all_protocols().await?,
     }
     match kind {
         TaskKind::Trials => run_lab_job(task).await,
         TaskKind::Search => run_search_round(task, tell).await,
         TaskKind::Script => run_script_job(task).await?.await,
         TaskKind::Logs => run_log_task(task, tell).await,
+        TaskKind::Image => run_image_job(task).await,
+        TaskKind::Figure => run_figure_job(task).await,
         TaskKind::Site => render_scenario(task).await,
     }
 }

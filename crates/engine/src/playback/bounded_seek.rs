@@ -33,6 +33,24 @@ const END_MARGIN: Micros = 400 * MILLISECOND;
 
 impl SeekTarget {
     pub const START: SeekTarget = SeekTarget::At(0);
+
+    /// The position in `recording`. That of an event is unknown until the run has got there.
+    pub fn moment(self, recording: &Recording) -> Option<Moment> {
+        match self.destination(recording) {
+            Destination::Moment(moment) => Some(moment),
+            Destination::Event(_) => None,
+        }
+    }
+
+    fn destination(self, recording: &Recording) -> Destination {
+        let Moment { at, steps } = match self {
+            SeekTarget::At(at) => Moment { at, steps: u64::MAX },
+            SeekTarget::End => Moment { at: last_action_time(recording) + END_MARGIN, steps: u64::MAX },
+            SeekTarget::Moment(moment) => moment,
+            SeekTarget::Event(event) => return Destination::Event(event),
+        };
+        Destination::Moment(Moment { at: at.min(END_OF_TIME), steps })
+    }
 }
 
 /// A seek that has begun. [`Player::continue_seek`] carries it out.
@@ -43,6 +61,15 @@ pub struct Seek {
     start: u64,
     /// The step count at which it gives up, if there is one.
     step_limit: Option<u64>,
+}
+
+impl Seek {
+    pub fn target(self) -> SeekTarget {
+        match self.destination {
+            Destination::Moment(moment) => SeekTarget::Moment(moment),
+            Destination::Event(event) => SeekTarget::Event(event),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -116,23 +143,22 @@ impl Player {
 
     /// Restores a checkpoint if the player is beyond `target`.
     fn rewind_for(&mut self, target: SeekTarget) -> Seek {
-        let Moment { at, steps } = match target {
-            SeekTarget::At(at) => Moment { at, steps: u64::MAX },
-            SeekTarget::End => Moment { at: last_action_time(&self.recording) + END_MARGIN, steps: u64::MAX },
-            SeekTarget::Moment(moment) => moment,
-            SeekTarget::Event(event) => {
+        let destination = target.destination(&self.recording);
+        let start = match destination {
+            Destination::Event(event) => {
                 if self.simulation.event_count() > event {
                     self.restore_checkpoint(|checkpoint, _| checkpoint.event_count() <= event);
                 }
-                let start = self.simulation.event_count();
-                return Seek { destination: Destination::Event(event), start, step_limit: None };
+                self.simulation.event_count()
+            }
+            Destination::Moment(moment) => {
+                if self.moment() > moment {
+                    self.restore_checkpoint(|simulation, steps| Moment { at: simulation.now(), steps } <= moment);
+                }
+                self.now()
             }
         };
-        let moment = Moment { at: at.min(END_OF_TIME), steps };
-        if self.moment() > moment {
-            self.restore_checkpoint(|simulation, steps| Moment { at: simulation.now(), steps } <= moment);
-        }
-        Seek { destination: Destination::Moment(moment), start: self.now(), step_limit: None }
+        Seek { destination, start, step_limit: None }
     }
 }
 

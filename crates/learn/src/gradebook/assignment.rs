@@ -82,10 +82,10 @@ impl Assignment {
         let fits = |&exercise: &usize| column_fit(sheet, column, library, exercise) >= Fit::SameScenario;
         let candidates: Vec<usize> = exercises().filter(fits).collect();
         let is_trusted = |exercise: &usize| library.entries()[*exercise].origin != Origin::Sheet;
-        let solved: Vec<usize> =
-            candidates.iter().copied().filter(|&exercise| is_often_solved(&answers, library, exercise)).collect();
-        match (&candidates[..], &solved[..]) {
-            (&[exercise], _) | (_, &[exercise]) if is_trusted(&exercise) => decided(exercise, Basis::Runs, candidates),
+        let is_likely = |&exercise: &usize| candidates.len() == 1 || is_often_solved(&answers, library, exercise);
+        let likely: Vec<usize> = candidates.iter().copied().filter(is_likely).collect();
+        match likely[..] {
+            [exercise] if is_trusted(&exercise) => decided(exercise, Basis::Runs, candidates),
             _ => Assignment { column, target: None, basis: Basis::Runs, candidates },
         }
     }

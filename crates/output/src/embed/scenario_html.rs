@@ -67,7 +67,7 @@ impl Block<'_> {
     }
 
     /// The text that the fallback content shows.
-    pub(super) fn listing(&self) -> &str {
+    pub fn listing(&self) -> &str {
         if RunSource::is_reference(self.text.trim()) { "" } else { self.text }
     }
 

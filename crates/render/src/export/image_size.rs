@@ -4,7 +4,7 @@ use super::snapshot::HEADER_HEIGHT_PX;
 use super::stage_area::{STAGE_HEIGHT_PX, STAGE_WIDTH_PX};
 use super::svg_document::FOOTER_HEIGHT_PX;
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub enum ImageSize {
     /// An image laid out like the web app at 1280 × 800, with the recent events beside the stage.
     #[default]

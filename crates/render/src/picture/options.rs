@@ -9,7 +9,7 @@ use conclave_engine::sim::ProcessId;
 const PRESENTED_SCREEN_WIDTH_PX: f64 = 816.0;
 
 /// What the board says about which nodes' logs could win an election.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize, serde::Deserialize)]
 pub enum Prospects {
     /// Explains them where the logs differ. A crashed node could restart and vote.
     #[default]

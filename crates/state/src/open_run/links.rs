@@ -1,6 +1,7 @@
 //! Opens recordings and links, and creates links.
 
 use super::OpenRun;
+use super::sliced_work::Course;
 use crate::selection::Selection;
 use conclave_engine::playback::player::Player;
 use conclave_engine::playback::{Allowance, Progress, Recording, SeekTarget};
@@ -17,7 +18,13 @@ impl OpenRun {
             Selection::Message(message) => Some(SharedSelection::Message(message)),
             Selection::Region(_) => None,
         });
-        ShareLink::from_player(&self.player, selection)
+        let link = ShareLink::from_player(&self.player, selection);
+        if self.work_progress().is_none() {
+            return link;
+        }
+        // The digests are those of a position on the way.
+        let Course { destination: moment, furthest, .. } = self.course();
+        ShareLink { moment, furthest, replay_checks: Vec::new(), ..link }
     }
 
     /// Opens a recording, paused at `at`. Returns false if it has given up, as seeking does on very long or busy
@@ -26,7 +33,7 @@ impl OpenRun {
     /// # Errors
     /// Fails if the scenario is invalid, leaving the current run unchanged.
     pub fn open_recording(&mut self, recording: Recording, at: SeekTarget) -> Result<bool, ScenarioError> {
-        self.open_at(recording, vec![at], OpenRun::warn_unless)?;
+        self.open_at(recording, vec![at], None, OpenRun::warn_unless)?;
         Ok(self.take_warnings().is_empty())
     }
 
@@ -44,7 +51,7 @@ impl OpenRun {
         let recording = link.recordings().swap_remove(side);
         let stops = vec![SeekTarget::Moment(link.furthest), SeekTarget::Moment(link.moment)];
         let shared = link.clone();
-        self.open_at(recording, stops, move |run, has_arrived| {
+        self.open_at(recording, stops, start, move |run, has_arrived| {
             let divergence = has_arrived.then(|| shared.divergence_message(side, run.recording(), run.sim())).flatten();
             run.update.warnings.extend(shared.notice(divergence));
             match start {
@@ -56,26 +63,30 @@ impl OpenRun {
         Ok(self.take_warnings())
     }
 
-    /// Opens `recording` and seeks to each of the `stops`. Tells `then` whether it reached the last one.
+    /// Opens `recording` and seeks to each of the `stops`. Tells `then` whether it reached the last one, from
+    /// which it may go on to `start`.
     fn open_at(
         &mut self,
         recording: Recording,
         stops: Vec<SeekTarget>,
+        start: Option<SeekTarget>,
         then: impl FnOnce(&mut OpenRun, bool) + 'static,
     ) -> Result<(), ScenarioError> {
         let setup = Setup::from_scenario(recording.scenario.clone());
         let mut player = Player::new(recording)?;
-        let mut slice = seek_through(stops);
-        let progress = slice(&mut player, &mut self.allowance());
+        let mut stride = seek_through(stops.clone());
+        let progress = self.work.do_slice(|allowance| stride(&mut player, allowance));
         self.set_playing(false);
         self.close_file_for(&setup.scenario);
         self.replace_run(player, setup);
         self.use_default_speed();
         self.treat_as_shared();
+        let moments = stops.into_iter().chain(start).map(|stop| stop.moment(self.recording()));
+        let course = moments.fold(self.course(), Course::toward);
         match progress {
             Progress::Break(has_arrived) => then(self, has_arrived),
-            Progress::Continue(done) => self.postpone(done, self.now(), move |run| {
-                run.work(slice, |run, has_arrived| {
+            Progress::Continue(done) => self.postpone(done, course, move |run| {
+                run.work(course, stride, |run, has_arrived| {
                     run.step_mode.is_on |= run.is_at_steps();
                     run.finish_jump();
                     then(run, has_arrived);
@@ -99,7 +110,7 @@ impl OpenRun {
     }
 }
 
-/// The slices of a bounded seek to each of `stops` in turn. The result says whether it reached the last one.
+/// The strides of a bounded seek to each of `stops` in turn. The result says whether it reached the last one.
 fn seek_through(stops: Vec<SeekTarget>) -> impl FnMut(&mut Player, &mut Allowance) -> Progress<bool> {
     let mut stops = stops.into_iter();
     let mut current = None;

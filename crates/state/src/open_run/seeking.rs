@@ -76,17 +76,14 @@ impl OpenRun {
     /// Carries out the seek that `begin` returns, and tells `then` whether it arrived.
     pub(super) fn seek_then(
         &mut self,
-        begin: impl Fn(&mut Player) -> Seek + 'static,
+        begin: impl FnOnce(&mut Player) -> Seek,
         then: impl FnOnce(&mut OpenRun, bool) + 'static,
     ) {
-        let mut seek = None;
-        self.work(
-            move |player, allowance| {
-                let seek = *seek.get_or_insert_with(|| begin(player));
-                player.continue_seek(seek, allowance)
-            },
-            then,
-        );
+        let mut course = self.course();
+        let seek = begin(&mut self.player);
+        course.furthest = self.player.furthest_moment();
+        let course = course.toward(seek.target().moment(self.recording()));
+        self.work(course, move |player, allowance| player.continue_seek(seek, allowance), then);
     }
 
     pub fn step(&mut self) {
@@ -123,6 +120,7 @@ impl OpenRun {
         self.after_work(move |run| {
             let mut search = run.player.find_milestone(run.milestone_filter, is_forward);
             run.work(
+                run.course(),
                 move |_, allowance| search.resume(allowance),
                 |run, found| match found {
                     Some(event) => run.seek_event(event),

@@ -4,36 +4,78 @@
 //! play and keeps its time. Actions and steps wait for it, and another jump replaces it.
 
 use super::OpenRun;
-use conclave_engine::playback::player::Player;
+use conclave_engine::playback::player::{Moment, Player};
 use conclave_engine::playback::{Allowance, Percent, Progress};
 use conclave_engine::sim::Micros;
 use std::collections::VecDeque;
 
-/// About 100 ms on a slow phone.
-const SLICE: Allowance = Allowance(16_384);
+/// Leaves a slow phone time to redraw the page in the same task.
+const SLICE_MS: f64 = 30.0;
+/// The work between two readings of the clock.
+const STRIDE: Allowance = Allowance(2_048);
+
+/// Returns real time in milliseconds. It only decides where slices end, and never affects the run.
+pub type WallClock = fn() -> f64;
 
 type Command = Box<dyn FnOnce(&mut OpenRun)>;
 
 #[derive(Default)]
 pub(super) struct LongWork {
-    is_sliced: bool,
-    /// What is left of the current slice, while one piece of work leads to the next.
-    allowance: Option<Allowance>,
+    /// `None` if work isn't sliced.
+    clock: Option<WallClock>,
+    /// When the current slice ends, while one piece of work leads to the next.
+    deadline_ms: Option<f64>,
     pending: Option<Pending>,
+}
+
+impl LongWork {
+    /// When the current slice ends, or else one that begins now.
+    fn deadline_ms(&self) -> Option<f64> {
+        self.deadline_ms.or_else(|| Some(self.clock?() + SLICE_MS))
+    }
+
+    /// Calls `stride` until it has a result, or the slice is over.
+    pub(super) fn do_slice<T>(&self, mut stride: impl FnMut(&mut Allowance) -> Progress<T>) -> Progress<T> {
+        let Some((clock, deadline_ms)) = self.clock.zip(self.deadline_ms()) else {
+            return stride(&mut { Allowance::UNLIMITED });
+        };
+        loop {
+            let progress = stride(&mut { STRIDE });
+            if progress.is_break() || clock() >= deadline_ms {
+                return progress;
+            }
+        }
+    }
 }
 
 struct Pending {
     next_slice: Command,
     progress: Percent,
-    /// The time that the page showed when the work began.
-    shown_time: Micros,
+    course: Course,
     waiting: VecDeque<Command>,
+}
+
+/// Where unfinished work began, and where it leads. The player is somewhere in between.
+#[derive(Clone, Copy)]
+pub(super) struct Course {
+    /// The time that the page showed when the work began.
+    pub shown_time: Micros,
+    /// Where a saved run or a link opens. Until a search has found its result, this is where it began.
+    pub destination: Moment,
+    pub furthest: Moment,
+}
+
+impl Course {
+    pub fn toward(self, destination: Option<Moment>) -> Course {
+        let destination = destination.unwrap_or(self.destination);
+        Course { destination, furthest: self.furthest.max(destination), ..self }
+    }
 }
 
 impl OpenRun {
     /// From now on, long work only advances in [`Self::continue_work`]. Its warnings then come in an `Update`.
-    pub fn work_in_slices(&mut self) {
-        self.work.is_sliced = true;
+    pub fn work_in_slices(&mut self, clock: WallClock) {
+        self.work.clock = Some(clock);
     }
 
     /// How far the unfinished work has come, if there is any.
@@ -43,11 +85,11 @@ impl OpenRun {
 
     /// Does the next slice of the unfinished work.
     pub fn continue_work(&mut self) {
-        let Some(Pending { next_slice, shown_time, mut waiting, .. }) = self.work.pending.take() else { return };
-        self.work.allowance = Some(SLICE);
+        let Some(Pending { next_slice, course, mut waiting, .. }) = self.work.pending.take() else { return };
+        self.work.deadline_ms = self.work.deadline_ms();
         next_slice(self);
         match &mut self.work.pending {
-            Some(pending) => pending.shown_time = shown_time,
+            Some(pending) => pending.course.shown_time = course.shown_time,
             None => {
                 while self.work.pending.is_none()
                     && let Some(command) = waiting.pop_front()
@@ -59,7 +101,7 @@ impl OpenRun {
         if let Some(pending) = &mut self.work.pending {
             pending.waiting.extend(waiting);
         }
-        self.work.allowance = None;
+        self.work.deadline_ms = None;
     }
 
     /// Gives up the unfinished work and the commands that wait for it. A seek pauses where it has got to.
@@ -71,7 +113,14 @@ impl OpenRun {
     }
 
     pub fn now(&self) -> Micros {
-        self.work.pending.as_ref().map_or(self.player.now(), |pending| pending.shown_time)
+        self.work.pending.as_ref().map_or(self.player.now(), |pending| pending.course.shown_time)
+    }
+
+    /// The course of the unfinished work, or else one that stays at the current position.
+    pub(super) fn course(&self) -> Course {
+        let (destination, furthest) = (self.player.moment(), self.player.furthest_moment());
+        let at_rest = Course { shown_time: destination.at, destination, furthest };
+        self.work.pending.as_ref().map_or(at_rest, |pending| pending.course)
     }
 
     /// Runs `command` once there is no unfinished work.
@@ -86,38 +135,25 @@ impl OpenRun {
         self.work.pending = None;
     }
 
-    /// How much the current command may simulate.
-    pub(super) fn allowance(&self) -> Allowance {
-        self.work.allowance.unwrap_or(if self.work.is_sliced { SLICE } else { Allowance::UNLIMITED })
-    }
-
-    /// Replaces any unfinished work. Calls `slice` until it has a result, and passes that to `then`.
+    /// Replaces any unfinished work. Calls `stride` until it has a result, and passes that to `then`.
     pub(super) fn work<T: 'static>(
         &mut self,
-        mut slice: impl FnMut(&mut Player, &mut Allowance) -> Progress<T> + 'static,
+        course: Course,
+        mut stride: impl FnMut(&mut Player, &mut Allowance) -> Progress<T> + 'static,
         then: impl FnOnce(&mut OpenRun, T) + 'static,
     ) {
-        let shown_time = self.now();
         self.drop_work();
-        let mut allowance = self.allowance();
-        match slice(&mut self.player, &mut allowance) {
-            Progress::Break(result) => {
-                let outer = self.work.allowance.replace(allowance);
-                then(self, result);
-                self.work.allowance = outer.and(self.work.allowance);
-            }
-            Progress::Continue(progress) => self.postpone(progress, shown_time, move |run| run.work(slice, then)),
+        let outer_deadline_ms = self.work.deadline_ms;
+        self.work.deadline_ms = self.work.deadline_ms();
+        match self.work.do_slice(|allowance| stride(&mut self.player, allowance)) {
+            Progress::Break(result) => then(self, result),
+            Progress::Continue(progress) => self.postpone(progress, course, move |run| run.work(course, stride, then)),
         }
+        self.work.deadline_ms = outer_deadline_ms;
     }
 
     /// Leaves `rest` for the next slice.
-    pub(super) fn postpone(
-        &mut self,
-        progress: Percent,
-        shown_time: Micros,
-        rest: impl FnOnce(&mut OpenRun) + 'static,
-    ) {
-        self.work.pending =
-            Some(Pending { next_slice: Box::new(rest), progress, shown_time, waiting: VecDeque::new() });
+    pub(super) fn postpone(&mut self, progress: Percent, course: Course, rest: impl FnOnce(&mut OpenRun) + 'static) {
+        self.work.pending = Some(Pending { next_slice: Box::new(rest), progress, course, waiting: VecDeque::new() });
     }
 }

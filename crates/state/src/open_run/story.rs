@@ -39,6 +39,7 @@ impl OpenRun {
             }
             let mut search = ChangeSearch::new(run.describe, run.words(), &run.player, is_forward);
             run.work(
+                run.course(),
                 move |player, allowance| search.resume(player, allowance),
                 move |run, change| match change {
                     Some(moment) => run.go_to_change(moment),

@@ -53,7 +53,7 @@ function resumesEarlierVisit() {
  * @param {RecordedPicture} picture
  */
 async function play(root, page, picture) {
-  const presses = new EarlyPresses(root, (isWaiting) => {
+  const presses = new EarlyPresses(root, page, (isWaiting) => {
     if (isWaiting) showProgress("{{page-press-received}}");
     else if (!hasFailed()) loading.hidden = true;
   });

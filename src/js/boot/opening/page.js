@@ -1,28 +1,47 @@
 // Shows Play's page around the picture, as it was recorded: the header, the story, the buttons and the timeline.
 
+export const PLAY_BUTTON = "[aria-keyshortcuts=Space]";
+
 export class RecordedPage {
   #root;
   #patches;
   #next = 0;
+  #playButtonChanges;
 
   /**
    * @param {HTMLElement} root
    * @param {import("./recording.js").PageRecording} recording
    */
-  constructor(root, { html, patches }) {
+  constructor(root, { html, patches, playButtonChanges }) {
     this.#root = root;
     this.#patches = patches;
+    this.#playButtonChanges = playButtonChanges;
     root.innerHTML = html;
   }
 
   /** @param {number} position In real milliseconds. It never decreases. */
   draw(position) {
     while (this.#patches[this.#next]?.[0] <= position) {
-      const [, path, attribute, value] = this.#patches[this.#next++];
-      const element = path.reduce((parent, index) => parent.children[index], this.#root.children[0]);
-      if (attribute === null) element.innerHTML = value ?? "";
-      else if (value === null) element.removeAttribute(attribute);
-      else element.setAttribute(attribute, value);
+      const [, ...change] = this.#patches[this.#next++];
+      applyChange(this.#root.children[0], change);
     }
   }
+
+  /** Turns Pause into Play, or back. */
+  togglePlayButton() {
+    const button = /** @type {Element} */ (this.#root.querySelector(PLAY_BUTTON));
+    for (const change of this.#playButtonChanges[0]) applyChange(button, change);
+    this.#playButtonChanges.reverse();
+  }
+}
+
+/**
+ * @param {Element} root
+ * @param {import("./recording.js").Change} change
+ */
+function applyChange(root, [path, attribute, value]) {
+  const element = path.reduce((parent, index) => parent.children[index], root);
+  if (attribute === null) element.innerHTML = value ?? "";
+  else if (value === null) element.removeAttribute(attribute);
+  else element.setAttribute(attribute, value);
 }

@@ -1,4 +1,5 @@
 // Collects what the user does during the opening, and repeats it in the simulator.
+import { PLAY_BUTTON } from "./page.js";
 
 const CONTROLS = "button, a, input, select, [role=slider], .stage";
 /** These are used by pointing and dragging. */
@@ -24,6 +25,7 @@ const CLICK_SLOP_PX = 12;
 
 export class EarlyPresses {
   #root;
+  #page;
   #report;
   /** @type {Press[]} */
   #presses = [];
@@ -33,10 +35,12 @@ export class EarlyPresses {
 
   /**
    * @param {HTMLElement} root
+   * @param {import("./page.js").RecordedPage} page
    * @param {(isWaiting: boolean) => void} report Is told whether any press is waiting, after each change.
    */
-  constructor(root, report) {
+  constructor(root, page, report) {
     this.#root = root;
+    this.#page = page;
     this.#report = report;
     const listeners = new AbortController();
     this.stopListening = () => listeners.abort();
@@ -73,13 +77,22 @@ export class EarlyPresses {
     const focused = document.activeElement?.closest(CONTROLS);
     const typed = this.#root.querySelector("input");
     const field = typed?.value && find(nameOf(typed));
-    const presses = this.#presses.map(({ name, repeat }) => ({ control: name ? find(name) : app, repeat }));
+    const presses = this.#presses.map((press) => ({ ...press, control: press.name ? find(press.name) : app }));
+    // The marks stay while the simulator downloads what the presses open.
+    const marks = presses.flatMap(({ mark, control }) => (mark?.matches(".press-mark") ? mark : mark && control) ?? []);
+    document.body.append(...marks.filter((mark) => this.#root.contains(mark)));
+    for (const mark of marks) mark.classList.add("pressed-early");
     removeOpening();
     if (focused) find(nameOf(focused))?.focus();
     if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
     for (const { control, repeat } of presses) {
       if (control) repeat(control);
       await new Promise(requestAnimationFrame);
+    }
+    while (document.documentElement.hasAttribute("data-downloading")) await new Promise(requestAnimationFrame);
+    for (const mark of marks) {
+      if (mark.matches(".press-mark")) mark.remove();
+      else mark.classList.remove("pressed-early");
     }
   }
 
@@ -106,6 +119,7 @@ export class EarlyPresses {
     if (!button) return;
     event.preventDefault();
     this.#dropPopups();
+    if (button.matches(PLAY_BUTTON)) return this.#togglePlayback();
     // A second press would close the panel that the first one opens.
     if (button.matches(OPENERS) && this.#presses.some(({ mark }) => mark === button)) return;
     const label = labelOf(button);
@@ -113,6 +127,13 @@ export class EarlyPresses {
     const repeat = (/** @type {HTMLElement} */ control) =>
       control.isConnected && labelOf(control) === label && control.click();
     this.#add({ name: nameOf(button), repeat, mark: button, opensPopup: button.matches(POPUPS) });
+  }
+
+  #togglePlayback() {
+    const button = /** @type {Element} */ (this.#root.querySelector(PLAY_BUTTON));
+    this.#page.togglePlayButton();
+    if (this.#presses.at(-1)?.mark === button) return this.#setPresses(this.#presses.slice(0, -1));
+    this.#add({ name: nameOf(button), repeat: (control) => control.click(), mark: button });
   }
 
   /** @param {Event} event */
@@ -182,6 +203,7 @@ export class EarlyPresses {
     const field = this.#root.querySelector("input");
     if (event.key === "/" && field?.offsetParent) return field.focus();
     if (event.repeat) return;
+    if (event.key === " ") return this.#togglePlayback();
     this.#add({ name: "", repeat: (app) => app.dispatchEvent(new KeyboardEvent("keydown", event)) });
   }
 }

@@ -3,10 +3,11 @@
 /**
  * @typedef {object} PageRecording Play's page around the picture.
  * @property {string} html The first frame.
- * @property {Patch[]} patches In chronological order.
+ * @property {[ms: number, ...change: Change][]} patches In chronological order.
+ * @property {Change[][]} playButtonChanges What the first and the second press do to the Play button.
  *
- * @typedef {[ms: number, path: number[], attribute: string | null, value: string | null]} Patch Sets or removes an
- *   attribute of the element that the child indexes in `path` lead to. Without an attribute, it sets the element's HTML.
+ * @typedef {[path: number[], attribute: string | null, value: string | null]} Change Sets or removes an attribute of
+ *   the element that the child indexes in `path` lead to. Without an attribute, it sets the element's HTML.
  *
  * @typedef {object} PictureRecording The picture at one size, in the format of recorded figures.
  * @property {number} start

@@ -11,6 +11,7 @@
 //! that needs an unregistered one fails to open. If a chunk registers a simulation without its text or picture, the app
 //! panics with that chunk's name. The development build registers in the same way, so `make test` notices an omission.
 
+use super::progress_bar::ProgressBar;
 use super::{catalogs, retry, styles};
 use crate::ui::browser::scope::{BoxedFuture, finish_for_app};
 
@@ -25,6 +26,9 @@ impl From<wasm_split_helpers::SplitLoaderError> for ChunkLoadError {
     }
 }
 
+/// Nobody waits for this chunk, but its failure must be reported.
+const AUTOSAVE_CHUNK: &str = "keeping";
+
 /// Starts the download of a chunk's code, and resolves to whether it arrived.
 pub type CodeLoader = fn() -> BoxedFuture<bool>;
 
@@ -34,13 +38,17 @@ pub async fn load_chunk(
     load_code: Option<CodeLoader>,
     is_optional: bool,
 ) -> Result<(), ChunkLoadError> {
-    // Every page shares the chunk, so its download continues if the caller goes away.
-    while !finish_for_app(download(chunk, load_code)).await {
+    loop {
+        let bar = (!is_optional && chunk != AUTOSAVE_CHUNK).then(ProgressBar::show);
+        // Every page shares the chunk, so its download continues if the caller goes away.
+        if finish_for_app(download(chunk, load_code)).await {
+            return Ok(());
+        }
+        drop(bar);
         if is_optional || !retry::ask().await {
             return Err(ChunkLoadError);
         }
     }
-    Ok(())
 }
 
 /// Downloads a chunk's code, catalogs and styles in parallel. Returns whether all of them arrived.

@@ -5,6 +5,7 @@ pub mod chunk_macro;
 mod chunk_table;
 pub mod js_modules;
 pub mod lazy_view;
+mod progress_bar;
 pub mod protocols;
 pub mod retry;
 mod styles;

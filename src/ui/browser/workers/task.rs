@@ -14,6 +14,10 @@ pub enum TaskKind {
     /// A job of "Find my bug" or of a coding task's check.
     Script,
     Logs,
+    /// An export in Share's Image tab.
+    Image,
+    /// The preview or the HTML in Share's Figure tab.
+    Figure,
     /// A scenario in a documentation site. `npm/engine.mjs` sends it.
     Site,
 }
@@ -25,13 +29,15 @@ impl TaskKind {
             TaskKind::Search => "search",
             TaskKind::Script => "script",
             TaskKind::Logs => "logs",
+            TaskKind::Image => "image",
+            TaskKind::Figure => "figure",
             TaskKind::Site => "site",
         }
     }
 
     pub fn of(task: &JsValue) -> Option<TaskKind> {
         let name = Reflect::get(task, &KIND_FIELD.into()).ok()?.as_string()?;
-        let all = [TaskKind::Trials, TaskKind::Search, TaskKind::Script, TaskKind::Logs, TaskKind::Site];
+        let all = [Self::Trials, Self::Search, Self::Script, Self::Logs, Self::Image, Self::Figure, Self::Site];
         all.into_iter().find(|kind| kind.name() == name)
     }
 

@@ -3,10 +3,12 @@
 use conclave_render::export::Stylesheets;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
+use serde::{Deserialize, Serialize};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{CssStyleSheet, Response};
 
 /// The CSS that exported images need: the design tokens (such as colors) and the cluster view's styles.
+#[derive(Clone, Serialize, Deserialize)]
 pub struct AppStyles {
     tokens: String,
     stage: String,

@@ -1,72 +1,37 @@
 //! The Image tab, which exports the run as a still image, an animation, a GIF, a diagram or a transcript.
 
+use super::background::{Background, Job, JobProgress};
 use super::base_url::BaseUrl;
 use super::choices::Choices;
 use super::gif::load_gif_panel;
+use super::image_job::{Image, ImageJob, ImageKind};
 use super::image_options::ImageOptions;
 use super::moment::{Moment, MomentField};
 use super::press_option::with_press_option;
 use super::range_fields::RangeFields;
-use super::run_links::{export_context, file_stem};
+use super::run_links::file_stem;
 use crate::ui::browser::downloads::{download_url, svg_data_url};
 use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::browser::reactive::render_effect;
 use crate::ui::browser::scope::{spawn, spawn_for_app};
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use crate::ui::features::image_export::png_export::save_svg_as_png;
 use crate::ui::features::image_export::style_sheets::AppStyles;
 use crate::ui::session::Session;
 use crate::ui::widgets::copy_button::CopyButton;
-use conclave_engine::playback::{Recording, SeekTarget};
-use conclave_formats::replay::replay_until;
+use conclave_engine::playback::Recording;
 use conclave_render::Theme;
-use conclave_render::export::{
-    ExportContext, ExportError, SpanKind, TimeSpan, export_animation, export_first_fitting, export_mermaid,
-    export_sequence, export_snapshot, export_spacetime, export_steps, export_transcript,
-};
-use conclave_render::story::key_moment;
+use conclave_render::export::{TimeSpan, export_snapshot, export_steps};
 use conclave_text::t;
 use leptos::prelude::*;
 
-/// The exports that are text, and are therefore ready at once.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum ImageKind {
-    Still,
-    Animation,
-    Sequence,
-    SpaceTime,
-    Transcript,
-}
-
-impl ImageKind {
-    /// The word for it in file names and stored choices.
-    fn id(self) -> &'static str {
-        match self {
-            ImageKind::Still => "still",
-            ImageKind::Animation => "animation",
-            ImageKind::Sequence => "sequence",
-            ImageKind::SpaceTime => "space-time",
-            ImageKind::Transcript => "transcript",
-        }
-    }
-
-    fn span_kind(self) -> SpanKind {
-        match self {
-            ImageKind::Animation => SpanKind::Animation,
-            ImageKind::SpaceTime => SpanKind::ToScale,
-            _ => SpanKind::List,
-        }
-    }
-
-    /// The still has the plain name, to which the Markdown snippet refers.
-    fn file_name(self, session: Session, extension: &str) -> String {
-        match self {
-            ImageKind::Still => format!("{}.{extension}", file_stem(session)),
-            kind => format!("{}-{}.{extension}", file_stem(session), kind.id()),
-        }
+/// The still has the plain name, to which the Markdown snippet refers.
+fn file_name(session: Session, kind: ImageKind, extension: &str) -> String {
+    match kind {
+        ImageKind::Still => format!("{}.{extension}", file_stem(session)),
+        kind => format!("{}-{}.{extension}", file_stem(session), kind.id()),
     }
 }
-
-type SpanExport = fn(&Recording, TimeSpan, &ExportContext) -> Result<String, ExportError>;
 
 /// The export types with their names. `None` stands for GIF.
 fn image_kinds() -> [(Option<ImageKind>, &'static str); 6] {
@@ -131,51 +96,19 @@ pub fn ImageTab(session: Session, base_url: BaseUrl, shows_answers: bool) -> imp
     }
 }
 
-/// The time span that was exported, and the result.
-type Export = (TimeSpan, Result<String, ExportError>);
-
-/// Stands in for the span of an image that has no time range.
-const NO_SPAN: TimeSpan = TimeSpan { from: 0, to: 0 };
-
-fn export_image(
-    session: Session,
-    recording: &Recording,
-    kind: ImageKind,
-    moment: Moment,
-    context: &ExportContext,
-) -> Export {
-    let export: SpanExport = match kind {
-        ImageKind::Still => return (NO_SPAN, export_still(session, recording, moment, context)),
-        ImageKind::Animation => export_animation,
-        ImageKind::Sequence => export_sequence,
-        ImageKind::SpaceTime => export_spacetime,
-        ImageKind::Transcript => export_transcript,
-    };
-    let Some((played, span)) = played_steps(session) else {
-        return export_first_fitting(&moment.spans(recording, kind.span_kind()), &|span| {
-            export(recording, span, context)
-        });
-    };
-    if kind == ImageKind::Sequence
-        && let Some(svg) = session.with_player(|player| export_steps(player, context))
-    {
-        return (span, Ok(svg));
+/// The image of the session's current state or of its steps, which needs no replay.
+fn export_from_session(session: Session, job: &ImageJob, moment: Moment) -> Option<Image> {
+    let context = || job.settings.context(&job.run);
+    match job.kind {
+        ImageKind::Still if !moment.is_key() => {
+            Some(Image::still(Ok(session.with_sim(|sim| export_snapshot(sim, &context())))))
+        }
+        ImageKind::Sequence if has_steps(session) => {
+            let svg = session.with_player(|player| export_steps(player, &context()))?;
+            Some(Image { text: Ok(svg), ..job.run() })
+        }
+        _ => None,
     }
-    (span, export(&played, span, context))
-}
-
-fn export_still(
-    session: Session,
-    recording: &Recording,
-    moment: Moment,
-    context: &ExportContext,
-) -> Result<String, ExportError> {
-    if !moment.is_key() {
-        return Ok(session.with_sim(|sim| export_snapshot(sim, context)));
-    }
-    let at = recording.story_end().map_or_else(|| key_moment(recording), Ok)?;
-    let player = replay_until(recording, SeekTarget::At(at))?;
-    Ok(export_snapshot(player.sim(), context))
 }
 
 /// The options, preview and buttons for every export type except GIF.
@@ -195,40 +128,40 @@ fn SvgPanel(
     let recording = StoredValue::new(recording);
     let is_still = Signal::derive(move || kind.get() == ImageKind::Still);
     let shows_steps = Signal::derive(move || !is_still.get() && has_steps(session));
-    // Returns `None` until the style sheets have loaded.
-    let with_context = move |export: &dyn Fn(&ExportContext) -> Export| {
-        sheets.with(|sheets| {
-            let run = recording.read_value();
-            let context =
-                export_context(sheets.as_ref()?, session, &run, options.theme(), base_url.url.get(), shows_answers);
-            Some(export(&ExportContext { image_size: options.size(), ..context }))
-        })
-    };
-    let output = Memo::new(move |_| {
-        with_context(&|context| export_image(session, &recording.read_value(), kind.get(), moment, context))
+    let (background, output) = (Background::new(session), RwSignal::new(None::<Image>));
+    render_effect(move || {
+        let Some(styles) = sheets.get() else { return };
+        let (kind, settings) = (kind.get(), options.settings(styles, session, base_url.url.get(), shows_answers));
+        let (run, spans, is_key) = match played_steps(session) {
+            _ if kind == ImageKind::Still => (recording.get_value(), Vec::new(), true),
+            Some((played, span)) => (played, vec![span], false),
+            None => (recording.get_value(), moment.spans(kind.span_kind()), moment.is_key_span()),
+        };
+        let job = ImageJob { run, kind, is_key, spans, settings };
+        background.cancel();
+        output.set(export_from_session(session, &job, moment));
+        if output.read_untracked().is_none() {
+            background.start(job, move |image| output.set(Some(image)));
+        }
     });
-    let shown_span = Signal::derive(move || output.with(|output| output.as_ref().map_or(NO_SPAN, |(span, _)| *span)));
-    let mermaid_text = Signal::derive(move || {
-        let (run, span) = played_steps(session).unwrap_or_else(|| (recording.get_value(), shown_span.get()));
-        let mermaid = with_context(&|context| (span, export_mermaid(&run, span, context)));
-        mermaid.map(|(_, text)| text.unwrap_or_else(|error| error.to_string())).unwrap_or_default()
-    });
-    let svg = move || output.with(|output| output.as_ref()?.1.clone().ok());
+    let shown_span = Memo::new(move |_| moment.range.span().or_else(|| output.read().as_ref()?.span)).into();
+    let mermaid_text = Signal::derive(move || output.read().as_ref().map(|it| it.mermaid.clone()).unwrap_or_default());
+    let svg = move || output.read().as_ref()?.text.clone().ok();
     let transcript_text = Signal::derive(move || svg().unwrap_or_default());
     let save_text = move |_| {
         if let Some(text) = svg() {
             let data_url = format!("data:text/plain;charset=utf-8,{}", js_sys::encode_uri_component(&text));
-            download_url(&data_url, &kind.get().file_name(session, "txt"));
+            download_url(&data_url, &file_name(session, kind.get(), "txt"));
         }
     };
     let save_svg = move |_| {
         if let Some(svg) = svg() {
-            download_url(&svg_data_url(&svg), &kind.get().file_name(session, "svg"));
+            download_url(&svg_data_url(&svg), &file_name(session, kind.get(), "svg"));
         }
     };
     let save_png = move |_| {
         let tokens = sheets.with(|sheets| sheets.as_ref().map(|styles| styles.sheets().tokens.to_owned()));
-        let (Some((svg, tokens)), name) = (svg().zip(tokens), kind.get().file_name(session, "png")) else { return };
+        let (Some((svg, tokens)), name) = (svg().zip(tokens), file_name(session, kind.get(), "png")) else { return };
         spawn_for_app(async move { save_svg_as_png(&EmbeddedFont::load(&tokens).await.add_to(&svg), name) });
     };
     view! {
@@ -240,15 +173,15 @@ fn SvgPanel(
         </div>
         <p class="hint wrong" role="status">{move || moment.range.error()}</p>
         <div class="share-picture" role="group" aria-label=t!("share-preview") tabindex="0">
-            {move || output.with(|output| match output.as_ref().map(|(_, result)| result) {
-                None => ().into_any(),
+            {move || output.with(|output| match output.as_ref().map(|image| &image.text) {
+                None => view! { <JobProgress/> }.into_any(),
                 Some(Ok(text)) if kind.get() == ImageKind::Transcript => view! { <pre>{text.clone()}</pre> }.into_any(),
                 Some(Ok(svg)) => view! { <img alt=t!("share-preview") src=svg_data_url(svg)/> }.into_any(),
                 Some(Err(error)) => view! { <p role="alert">{t!("share-image-failed", reason = error)}</p> }.into_any(),
             })}
         </div>
         <p class="hint">{move || if kind.get() == ImageKind::Animation { t!("share-animation-hint") } else { "" }}</p>
-        <div class="dialog-foot">
+        <fieldset class="dialog-foot" disabled=move || output.read().is_none()>
             {move || (kind.get() == ImageKind::Sequence).then(|| view! { <CopyButton text=mermaid_text label=t!("share-copy-mermaid")/> })}
             {move || match kind.get() {
                 ImageKind::Transcript => view! {
@@ -262,6 +195,6 @@ fn SvgPanel(
                 }
                 .into_any(),
             }}
-        </div>
+        </fieldset>
     }
 }

@@ -4,8 +4,7 @@ use super::choices::Choices;
 use super::range_fields::TypedRange;
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
-use conclave_render::export::{Episode, SpanKind, Subject, TimeSpan, latest_spans, recent_spans, with_later_starts};
-use conclave_render::story::{Story, key_span};
+use conclave_render::export::{Episode, SpanKind, Subject, TimeSpan, latest_spans, recent_spans};
 use conclave_text::{format_instant, t};
 use leptos::prelude::*;
 
@@ -52,8 +51,13 @@ impl Moment {
         self.chosen() == KEY
     }
 
-    /// The time spans to export, best first.
-    pub fn spans(self, recording: &Recording, kind: SpanKind) -> Vec<TimeSpan> {
+    /// Whether an image of a time span shows the key moment, which only a replay finds.
+    pub fn is_key_span(self) -> bool {
+        self.is_key() && self.range.span().is_none()
+    }
+
+    /// The time spans to export, best first. For the key moment, they apply if the run has none.
+    pub fn spans(self, kind: SpanKind) -> Vec<TimeSpan> {
         if let Some(typed) = self.range.span() {
             return vec![typed];
         }
@@ -61,12 +65,7 @@ impl Moment {
             return episode.spans(kind);
         }
         match self.chosen().as_str() {
-            KEY => {
-                let story = |end| Story::plan(recording, None, Some(end)).map(|story| story.span());
-                let span = recording.story_end().map_or_else(|| key_span(recording), story);
-                span.map_or_else(|_| self.session.with_sim(recent_spans), with_later_starts)
-            }
-            CURRENT => self.session.with_sim(recent_spans),
+            KEY | CURRENT => self.session.with_sim(recent_spans),
             _ => self.session.with_sim(|sim| latest_spans(sim, kind)),
         }
     }

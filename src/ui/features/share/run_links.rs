@@ -1,17 +1,11 @@
 //! The URL parameters and the file name that identify the current run.
 
 use crate::ui::browser::history::app_base_url;
-use crate::ui::features::image_export::style_sheets::AppStyles;
 use crate::ui::session::Session;
-use conclave_engine::playback::Recording;
 use conclave_engine::sim::MILLISECOND;
-use conclave_formats::Setup;
 use conclave_formats::embed::EmbedConfig;
 use conclave_formats::url::playback_parameters::format_url_time;
 use conclave_formats::url::{fits_short_url, short_url};
-use conclave_render::Theme;
-use conclave_render::export::ExportContext;
-use conclave_render::picture::Prospects;
 use conclave_text::messages::share_dialog;
 use leptos::prelude::*;
 
@@ -68,24 +62,11 @@ pub fn now_ms(session: Session) -> u64 {
     session.now().get_untracked() / MILLISECOND
 }
 
-/// The styles, theme and link back to the run that every exported image includes. `base` is the app's URL, which
-/// that link starts with.
-pub fn export_context<'a>(
-    styles: &'a AppStyles,
-    session: Session,
-    run: &Recording,
-    theme: Theme,
-    base: String,
-    shows_answers: bool,
-) -> ExportContext<'a> {
+/// The link back to the run that every exported image includes. `base` is the app's URL.
+pub fn image_link(session: Session, base: String) -> String {
     let mut frame = EmbedConfig { base_url: base, ..default_embed(session) };
     if !frame.run_query.starts_with("s=") {
         frame.options.push(("t", time_parameter(session)));
     }
-    let prospects = match session.setup().with_untracked(Setup::asks_who_can_win) {
-        false => Prospects::Explained,
-        true if shows_answers => Prospects::Answered,
-        true => Prospects::Asked,
-    };
-    ExportContext { prospects, ..ExportContext::new(run, &frame.play_url(), styles.sheets(), theme) }
+    frame.play_url()
 }

@@ -4,6 +4,7 @@ use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::LatestTask;
 use crate::ui::browser::storage::{Area, storage_key};
+use crate::ui::browser::timers::sleep;
 use crate::ui::features::event_log::event_provider::EventFilter;
 use crate::ui::features::log_import::handover;
 use crate::ui::features::log_import::reading::append_entries;
@@ -165,10 +166,15 @@ impl LogViewer {
                 None => LogInput { entries, description, group: None },
             };
             let Some(trace) = self.parse(&input).await else { return };
+            // Reading a large trace and showing it each take a while.
+            let run = ObservedRun::parse(&trace);
+            sleep(0).await;
             if is_from_box {
                 self.keep_pasted_text(String::new());
             }
-            self.replace_report(trace);
+            self.set_report_aside();
+            self.show_report(trace, run);
+            self.save();
             self.input.set_value(Some(input));
         });
     }
@@ -287,8 +293,13 @@ impl LogViewer {
     }
 
     pub fn load_trace(self, text: String) {
+        let run = ObservedRun::parse(&text);
+        self.show_report(text, run);
+    }
+
+    fn show_report(self, text: String, run: Option<ObservedRun>) {
         self.cancel_import();
-        let Some(run) = ObservedRun::parse(&text) else { return self.set_error(t!("logs-error-parser-stopped")) };
+        let Some(run) = run else { return self.set_error(t!("logs-error-parser-stopped")) };
         self.window.set(run.initial_range());
         let lanes = run.lanes();
         let start = run.opening_time();

@@ -66,7 +66,7 @@ pub fn with_history_entry<R>(session: Session, change: impl FnOnce() -> R) -> R 
 }
 
 fn write_url(session: Session, fragment: &str) {
-    if history::is_navigation_pending() || session.is_working() {
+    if history::is_navigation_pending() {
         return;
     }
     let fragment = with_kept_query(session, fragment);
@@ -130,7 +130,7 @@ pub fn start(session: Session) {
     }
     render_effect(move || {
         session.panel_tick().track();
-        // A position on the way to another one isn't worth keeping.
+        // The URL waits for the end of a distant jump, when it may be short again.
         if session.work_progress().read().is_some() {
             return last_key.set_value(None);
         }
@@ -204,6 +204,7 @@ pub fn url_fragment(session: Session) -> String {
     let is_paused = !session.playing().get_untracked();
     let short_form = session.setup().with_untracked(|setup| fits_short_url(setup).then(|| short_url(setup)));
     let is_unmodified = session.action_count() == 0
+        && !session.is_working()
         && session.is_live()
         && session.selected().get_untracked().is_none()
         && session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > sim.now()));
@@ -239,10 +240,6 @@ fn update_crash_links(session: Session) {
 pub fn save_to_storage(session: Session) {
     // After a crash, the user chooses where to resume.
     if document().document_element().is_some_and(|root| root.has_attribute("data-failure")) {
-        return;
-    }
-    // On the way to a distant position, the URL still has that position. It never has the user's file.
-    if session.is_working() && session.with_run(|run| run.source().is_none()) {
         return;
     }
     let fragment = with_kept_query(session, &url_fragment(session));

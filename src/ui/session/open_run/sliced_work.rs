@@ -1,6 +1,7 @@
 //! Gives each slice of the run's long work a task of its own, so that the browser handles input in between.
 
 use super::Session;
+use crate::ui::browser::timers::wall_clock_ms;
 use crate::ui::widgets::alert_bar::Alerts;
 use conclave_state::open_run::OpenRun;
 use leptos::prelude::*;
@@ -10,7 +11,7 @@ impl Session {
     /// page must show a `WorkProgress`.
     pub fn work_in_slices(self, alerts: Alerts) {
         self.state().alerts.set(Some(alerts));
-        self.change(OpenRun::work_in_slices);
+        self.change(|run| run.work_in_slices(wall_clock_ms));
     }
 
     /// Whether the run is on its way to another position.

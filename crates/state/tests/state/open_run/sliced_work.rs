@@ -6,12 +6,20 @@ use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::{Entry, Trigger};
 use conclave_engine::sim::{Fault, HOUR, MINUTE, SECOND};
 use conclave_state::open_run::{OpenRun, step_story};
+use std::cell::Cell;
 
 /// No slice moves the player by more events than this.
 const MAX_SLICE_EVENTS: u64 = 20_000;
 
+/// A clock that advances by this much at each reading.
+fn clock<const MS: u32>() -> f64 {
+    thread_local!(static NOW: Cell<u32> = const { Cell::new(0) });
+    NOW.set(NOW.get() + MS);
+    NOW.get().into()
+}
+
 fn sliced(mut run: OpenRun) -> OpenRun {
-    run.work_in_slices();
+    run.work_in_slices(clock::<4>);
     run
 }
 
@@ -43,6 +51,17 @@ fn a_far_seek_reports_its_progress_and_keeps_the_time_until_it_arrives() {
     finish(&mut run);
     assert_eq!(position(&run), position(&paused_at("raft", 5 * MINUTE)));
     assert!(run.is_playing());
+}
+
+#[test]
+fn a_slower_device_simulates_less_in_a_slice() {
+    let [fast, slow] = [clock::<2>, clock::<10>].map(|clock| {
+        let mut run = paused_at("raft", 0);
+        run.work_in_slices(clock);
+        run.seek(HOUR);
+        run.sim().event_count()
+    });
+    assert!((4 * slow..6 * slow).contains(&fast), "{fast} and {slow} events");
 }
 
 #[test]
@@ -85,6 +104,50 @@ fn a_link_opens_at_its_position_with_the_rest_of_its_run() {
     finish(&mut run);
     assert_eq!((position(&run), run.latest_time()), (position(&shared), 5 * MINUTE));
     assert!(run.take_update().warnings.is_empty());
+}
+
+/// The run after a reload.
+fn reloaded(run: &OpenRun) -> OpenRun {
+    let mut reloaded = paused_at("zab", SECOND);
+    assert!(reloaded.restore(&run.serialize("#/play"), "#/play", false));
+    assert!(reloaded.take_update().warnings.is_empty());
+    reloaded
+}
+
+#[test]
+fn a_run_that_is_saved_during_a_seek_reopens_at_its_destination_with_its_branches() {
+    let mut run = sliced(paused_at("raft", SECOND));
+    run.apply_action(crash(1));
+    run.seek(SECOND / 2);
+    run.apply_action(crash(2));
+    run.seek(5 * MINUTE);
+    let saved = reloaded(&run);
+    finish(&mut run);
+    assert_eq!((position(&saved), saved.runs()), (position(&run), run.runs()));
+    assert_eq!(saved.runs().len(), 2);
+}
+
+#[test]
+fn a_link_that_is_saved_while_it_opens_keeps_its_start_and_the_rest_of_its_run() {
+    let mut shared = paused_at("raft", 5 * MINUTE);
+    shared.seek(MINUTE);
+    let mut run = sliced(paused_at("zab", SECOND));
+    run.open_link(&shared.link(), 0, Some(SeekTarget::At(2 * MINUTE))).unwrap();
+    while run.work_progress().is_some() {
+        let saved = reloaded(&run);
+        assert_eq!((saved.now(), saved.latest_time()), (2 * MINUTE, 5 * MINUTE));
+        run.continue_work();
+        run.continue_work();
+    }
+}
+
+#[test]
+fn a_run_that_is_saved_during_a_search_reopens_where_the_search_began() {
+    let mut run = sliced(paused_at("raft?n=25", 20 * SECOND));
+    let before = position(&run);
+    run.step_to_change(false);
+    assert!(run.work_progress().is_some());
+    assert_eq!(position(&reloaded(&run)), before);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod button_fields;
 mod caption_list;
 mod draft;
+mod figure_job;
 mod gallery;
 mod layer_fields;
 mod moment_picker;
@@ -19,6 +20,7 @@ use caption_list::CaptionList;
 use conclave_formats::url::PageKind;
 use conclave_text::t;
 use draft::{Draft, format_time};
+pub use figure_job::run_figure_job;
 use gallery::Gallery;
 use layer_fields::LayerFields;
 use leptos::prelude::*;

@@ -1,16 +1,17 @@
 //! Offers the finished figure as a Markdown code block, as HTML or as a GIF.
 
 use super::draft::Draft;
+use super::figure_job::FigureJob;
 use super::preview::Preview;
-use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::loading::lazy_view::Lazy;
+use crate::ui::browser::reactive::render_effect;
+use crate::ui::features::share::background::{Background, JobProgress};
 use crate::ui::features::share::base_url::{BaseUrl, LocalUrlWarning};
 use crate::ui::features::share::gif::load_gif_panel;
 use crate::ui::features::share::press_option::with_press_option;
 use crate::ui::widgets::copy_button::CopyField;
 use conclave_engine::playback::Recording;
 use conclave_formats::figure_draft::code_block;
-use conclave_output::embed::Block;
 use conclave_text::t;
 use leptos::prelude::*;
 
@@ -47,7 +48,7 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
             <p class="hint">{t!("authoring-code-block-hint")}</p>
         }
         .into_any(),
-        Format::Html => view! { <HtmlOutput text base_url hosts_script/> }.into_any(),
+        Format::Html => view! { <HtmlOutput draft base_url hosts_script/> }.into_any(),
         Format::Gif => with_press_option(draft.figure().get(), Box::new(gif_panel)),
     }
     };
@@ -64,11 +65,20 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
 
 /// With `hosts_script`, the HTML loads the script from its own directory and has no link to the app.
 #[component]
-fn HtmlOutput(text: Memo<String>, base_url: BaseUrl, hosts_script: RwSignal<bool>) -> impl IntoView {
+fn HtmlOutput(draft: Draft, base_url: BaseUrl, hosts_script: RwSignal<bool>) -> impl IntoView {
     let site = move || if hosts_script.get() { String::new() } else { base_url.url.get() };
-    let field = move || match html(&text.get(), &site()) {
-        Ok(html) => view! { <CopyField text=html label=t!("authoring-format-html") rows=4/> }.into_any(),
-        Err(ErrorMessage(message)) => view! { <p class="hint wrong" role="alert">{message}</p> }.into_any(),
+    let (background, html) = (Background::new(draft.session()), RwSignal::new(None));
+    render_effect(move || {
+        let job = FigureJob { text: draft.text().get(), site: site(), moment: None };
+        // `BaseUrl` has already rejected characters that could end the attribute.
+        let script = format!("<script src=\"{}embed.js\" defer></script>", job.site);
+        html.set(None);
+        background.start(job, move |figure| html.set(Some(figure.map(|it| format!("{script}\n\n{}\n", it.html)))));
+    });
+    let field = move || match html.get() {
+        None => view! { <JobProgress/> }.into_any(),
+        Some(Ok(html)) => view! { <CopyField text=html label=t!("authoring-format-html") rows=4/> }.into_any(),
+        Some(Err(message)) => view! { <p class="hint wrong" role="alert">{message}</p> }.into_any(),
     };
     view! {
         {move || (!hosts_script.get()).then(|| view! { <LocalUrlWarning base_url/> })}
@@ -82,10 +92,4 @@ fn HtmlOutput(text: Memo<String>, base_url: BaseUrl, hosts_script: RwSignal<bool
         </div>
         <p class="hint">{move || if hosts_script.get() { t!("authoring-host-script-hint") } else { t!("authoring-html-hint") }}</p>
     }
-}
-
-/// The script tag and the element. `BaseUrl` has already rejected characters that could end the attribute.
-fn html(text: &str, site: &str) -> Result<String, ErrorMessage> {
-    let (element, _) = Block { text, options: "" }.html(site)?;
-    Ok(format!("<script src=\"{site}embed.js\" defer></script>\n\n{element}\n"))
 }

@@ -4,15 +4,15 @@
 //! steps has its own captions, and leaves the session where it is.
 
 use super::draft::Draft;
+use super::figure_job::{FigureJob, RecordedFigure};
 use crate::ui::browser::dom;
-use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::history::app_base_url;
 use crate::ui::browser::listeners::add_listener;
+use crate::ui::browser::reactive::SetIfChanged;
 use crate::ui::browser::scope::Scope;
+use crate::ui::features::share::background::{Background, JobProgress};
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::sim::{MILLISECOND, Micros};
-use conclave_output::embed::Block;
-use conclave_render::story::Story;
 use conclave_text::t;
 use js_sys::{Function, Reflect};
 use leptos::html;
@@ -27,8 +27,10 @@ const RUN_ATTRIBUTES: [&str; 3] = ["link", "start", "recording"];
 /// What is known about the element.
 #[derive(Clone, Default)]
 struct ElementState {
-    /// The scenario file that it was last given, and the time from which that was recorded if it isn't the default.
-    run: (String, Option<Micros>),
+    /// The scenario file that it was last given.
+    text: String,
+    /// The time from which that was recorded, if it isn't the default.
+    start: Option<Micros>,
     /// The recorded times before the branch point.
     span: Range<Micros>,
     is_loading: bool,
@@ -43,6 +45,9 @@ pub struct Preview {
     container: NodeRef<html::Div>,
     text: Memo<String>,
     state: StoredValue<ElementState>,
+    background: Background,
+    /// The scenario file that is being recorded.
+    recording: RwSignal<Option<String>>,
     /// Why there is no preview, or what is wrong with the figure.
     problem: RwSignal<String>,
     /// Whether the element last said that it plays.
@@ -56,6 +61,8 @@ impl Preview {
             container: NodeRef::new(),
             text: draft.text(),
             state: StoredValue::new(ElementState::default()),
+            background: Background::new(draft.session()),
+            recording: RwSignal::new(None),
             problem: RwSignal::new(String::new()),
             is_moving: RwSignal::new(false),
         }
@@ -99,20 +106,23 @@ impl Preview {
     /// Brings the element up to date. After a new recording, its `ready` event leads back here.
     fn update(self) {
         let (text, state) = (self.text.get_untracked(), self.state.get_value());
-        let Some(element) = self.element().filter(|_| !state.is_loading) else { return };
+        let is_recording = self.recording.with_untracked(|recording| recording.as_ref() == Some(&text));
+        if self.element().is_none() || state.is_loading || is_recording || self.draft.session().is_working() {
+            return;
+        }
         let moment = untrack(|| self.draft.moment());
         let has_steps = untrack(|| self.draft.ends_in_steps());
-        let start = match state.run.0 == text {
-            _ if has_steps || untrack(|| self.draft.until()).is_some_and(|until| moment >= until) => None,
-            true if state.span.contains(&moment) && !state.should_play => state.run.1,
-            // The author may look at a moment that the story leaves out.
-            _ => (!state.should_play && !self.span(None).contains(&moment)).then_some(moment),
-        };
+        let is_at_end = untrack(|| self.draft.until()).is_some_and(|until| moment >= until);
+        // The author may look at a moment that the story leaves out.
+        let wanted = (!has_steps && !is_at_end && !state.should_play).then_some(moment);
+        let has_wanted = state.start == wanted || wanted.is_some_and(|moment| state.span.contains(&moment));
+        if state.text != text || !has_wanted {
+            return self.record(FigureJob { text, site: String::new(), moment: wanted });
+        }
+        self.background.cancel();
+        self.recording.set_if_changed(None);
         let seek = |at: Micros| self.call("seek", &(at as f64 / MILLISECOND as f64).into());
-        if state.run != (text.clone(), start) {
-            let result = self.record(&element, text, start);
-            self.problem.set(result.unwrap_or_else(|ErrorMessage(message)| message));
-        } else if state.should_play {
+        if state.should_play {
             self.state.update_value(|state| state.should_play = false);
             seek(state.span.start);
             self.call("play", &JsValue::UNDEFINED);
@@ -124,24 +134,30 @@ impl Preview {
         }
     }
 
-    fn span(self, start: Option<Micros>) -> Range<Micros> {
-        let story = self.draft.figure().with_untracked(|figure| Story::plan(figure, start, figure.scenario.until));
-        story.map_or(0..0, |story| story.span().from..story.span().to)
+    fn record(self, job: FigureJob) {
+        let text = job.text.clone();
+        self.recording.set(Some(text.clone()));
+        self.background.start(job, move |figure| {
+            self.recording.set(None);
+            match figure {
+                Ok(figure) => self.show(text, figure),
+                Err(message) => self.problem.set(message),
+            }
+        });
     }
 
-    /// Gives the element a new run, and returns the first warning about it or an empty string.
-    fn record(self, element: &Element, text: String, start: Option<Micros>) -> Result<String, ErrorMessage> {
-        let options = start.map(|at| format!("start={}ms", at / MILLISECOND)).unwrap_or_default();
-        let (embed, warnings) = Block { text: &text, options: &options }.recorded("", None)?;
-        let span = self.span(start);
-        self.state.update_value(|state| (state.run, state.span, state.is_loading) = ((text, start), span, true));
+    /// Gives the element a new run.
+    fn show(self, text: String, figure: RecordedFigure) {
+        let Some(element) = self.element() else { return };
+        let RecordedFigure { attributes, start, span, warning, .. } = figure;
+        self.problem.set(warning);
+        self.state.update_value(|it| (it.text, it.start, it.span, it.is_loading) = (text, start, span, true));
         for name in RUN_ATTRIBUTES {
-            let _ = match embed.attributes.iter().find(|(known, _)| *known == name) {
+            let _ = match attributes.iter().find(|(known, _)| known == name) {
                 Some((_, value)) => element.set_attribute(name, value),
                 None => element.remove_attribute(name),
             };
         }
-        Ok(warnings.into_iter().next().map(|warning| warning.message).unwrap_or_default())
     }
 
     fn receive(self, event: &Event) {
@@ -196,6 +212,7 @@ impl Preview {
 #[component]
 pub fn PreviewFrame(preview: Preview) -> impl IntoView {
     let scope = Scope::current();
+    let is_working = Memo::new(move |_| preview.draft.session().work_progress().read().is_some());
     Effect::new(move |_| {
         preview.text.track();
         let Some(container) = preview.container.get() else { return };
@@ -207,9 +224,16 @@ pub fn PreviewFrame(preview: Preview) -> impl IntoView {
         }
         untrack(|| preview.update());
     });
+    // A distant moment is reached later than it was chosen.
+    Effect::new(move |_| {
+        if !is_working.get() && !preview.state.read_value().is_playing {
+            untrack(|| preview.update());
+        }
+    });
     view! {
         <div class="author-preview" role="group" aria-label=t!("share-preview")>
             <div node_ref=preview.container></div>
+            <Show when=move || preview.recording.read().is_some()><JobProgress/></Show>
             <p class="hint" class:gone=move || preview.problem.with(String::is_empty)>{preview.problem}</p>
         </div>
     }

@@ -11,14 +11,13 @@ use crate::ui::features::share::base_url::BaseUrl;
 use crate::ui::features::share::choices::Choices;
 use crate::ui::features::share::image_options::ImageOptions;
 use crate::ui::features::share::range_fields::{RangeFields, TypedRange};
-use crate::ui::features::share::run_links::export_context;
 use crate::ui::features::share::run_links::{file_stem, now_ms};
 use crate::ui::session::Session;
 use conclave_engine::playback::Recording;
 use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_raster::{Clip, DEFAULT_GIF_WIDTH, choose_span};
 use conclave_render::Theme;
-use conclave_render::export::{ExportContext, TimeSpan, frame_document, frame_size};
+use conclave_render::export::{TimeSpan, frame_document, frame_size};
 use conclave_text::{format_number, t};
 use leptos::html;
 use leptos::prelude::*;
@@ -63,9 +62,8 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
     let clip = Memo::new_with_compare(move |_| Clip::plan(&recording, span.get()).map(Arc::new), |_, _| true);
     let first_frame = move |clip: &Clip| {
         let (styles, font) = &*assets.get()?;
-        let context =
-            export_context(styles, session, &run.read_value(), options.theme(), base_url.url.get(), shows_answers);
-        let context = ExportContext { image_size: options.size(), ..context };
+        let settings = options.settings(styles.clone(), session, base_url.url.get(), shows_answers);
+        let context = settings.context(&run.read_value());
         let frame = clip.frames(&context).next()?;
         Some(svg_data_url(&font.add_to(&frame_document(&context, frame_size(&context), &frame.markup))))
     };
@@ -101,13 +99,13 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
         else {
             return;
         };
-        let (theme, image_size, width) = untrack(|| (options.theme(), options.size(), width.get()));
+        let settings = untrack(|| options.settings(assets.0.clone(), session, base_url.url.get(), shows_answers));
+        let width = width.get_untracked();
         export.set(Export::Running(0));
         encoding.start(async move {
-            let (styles, font) = &*assets;
-            let context = export_context(styles, session, &run.read_value(), theme, base_url.url.get(), shows_answers);
+            let context = settings.context(&run.read_value());
             let report = |done| export.set(Export::Running(done));
-            match create_gif(&clip, &ExportContext { image_size, ..context }, font, width, report).await {
+            match create_gif(&clip, &context, &assets.1, width, report).await {
                 Ok(file) => {
                     download(&file.url);
                     end_export(Export::Saved(file));
@@ -132,7 +130,7 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
     };
     view! {
         <div class="share-options">
-            <RangeFields range shown=span.into()/>
+            <RangeFields range shown=Signal::derive(move || Some(span.get()))/>
             {options.theme_field(false, false.into())}
             {options.size_field(false.into())}
             <label class="field">{t!("share-gif-width")}

@@ -15,7 +15,7 @@ use leptos::prelude::*;
 use std::sync::Arc;
 
 /// Number of rows that are added to the table at a time. The download always has all of them.
-const PAGE_ROWS: usize = 400;
+const PAGE_ROWS: usize = 100;
 /// Limit on the students that a row of the table names as having an identical answer. The download lists more.
 const MAX_LISTED_STUDENTS: usize = 30;
 

@@ -194,6 +194,8 @@ impl GradeState {
             while self.state.write_value().read_row() {
                 self.pause_if_due(&mut slice).await;
             }
+            // The last call has found out which exercises the answers are for.
+            self.pause_if_due(&mut slice).await;
             self.publish();
         });
     }

@@ -1,0 +1,63 @@
+// Share's exports run in a worker, and give the same result without one.
+import { FigureTab, ShareDialog } from "./pages/share.mjs";
+import { TextEditor } from "./pages/files.mjs";
+import { openApp } from "./support/app.mjs";
+import { holdDownloads } from "./support/network.mjs";
+import { expect, test } from "./support/test.mjs";
+
+/** Counts the results that workers send. Setting `window.hasNoWorkers` keeps new ones from starting. */
+function watchWorkers() {
+  window.workerResults = 0;
+  window.Worker = class extends Worker {
+    constructor(...args) {
+      if (window.hasNoWorkers) throw new Error("No workers");
+      super(...args);
+      this.addEventListener("message", ({ data }) => (window.workerResults += Number("text" in data)));
+    }
+  };
+}
+
+test("an export shows its progress, and choosing another one cancels it", async ({ page }) => {
+  const share = new ShareDialog(page);
+  await openApp(page, "#/play/raft?t=2s");
+  const worker = await holdDownloads(page, /lab-worker\.js$/);
+  await share.open("Image");
+  const still = await share.previewImage.getAttribute("src");
+  await share.button("Animation").click();
+  await expect(share.preview.getByRole("progressbar")).toBeVisible();
+  await expect(share.button("Save SVG")).toBeDisabled();
+  await share.button("Still image").click();
+  worker.release();
+  await expect(share.previewImage).toHaveAttribute("src", still);
+  await expect(share.button("Save SVG")).toBeEnabled();
+  await expect.poll(() => page.workers()).toEqual([]);
+});
+
+for (const scenario of [
+  "algorithm: zab, script: [{ at: 1s, request: x=1, caption: A write }], figure: { show: [roles, values] }",
+  "algorithm: lease, settings: { preset: patroni }, app: true, script: [{ at: 3s, crash: leader, caption: Down }]",
+]) {
+  test(`a worker exports what the page would: ${scenario}`, async ({ page }) => {
+    const [share, figure, editor] = [new ShareDialog(page), new FigureTab(page), new TextEditor(page)];
+    await page.addInitScript(watchWorkers);
+    await openApp(page, "#/play/raft?t=1s");
+    await editor.open();
+    await editor.field.fill(`{ ${scenario} }`);
+    await editor.apply.click();
+    await editor.close();
+    const exportBoth = async () => {
+      await share.open("Image");
+      await share.chooseExport("Animation");
+      const animation = await share.previewImage.getAttribute("src");
+      await share.tab("Figure").click();
+      await share.button("HTML").click();
+      const html = await figure.html.inputValue();
+      await share.close();
+      return { animation, html };
+    };
+    const fromWorkers = await exportBoth();
+    expect(await page.evaluate(() => window.workerResults)).toBeGreaterThanOrEqual(2);
+    await page.evaluate(() => (window.hasNoWorkers = true));
+    expect(await exportBoth()).toEqual(fromWorkers);
+  });
+}
