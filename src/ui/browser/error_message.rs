@@ -3,10 +3,11 @@
 use conclave_engine::scenarios::ScenarioError;
 use conclave_formats::document::{DocumentError, first_message};
 use conclave_text::messages::describe_scenario_error;
+use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 
 /// The text of an error that leaves a worker or a code chunk. The receiver may not have the catalogs to format it.
-#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error, Serialize, Deserialize)]
 #[error("{0}")]
 pub struct ErrorMessage(pub String);
 

@@ -30,6 +30,11 @@ pub trait Inspect<P: Protocol = Self> {
         None
     }
 
+    /// The leader that this server proposes, until it serves clients.
+    fn proposed_leader(&self) -> Option<CastVote> {
+        None
+    }
+
     /// The local times at which this process last heard from the leader and at which its lease or session expires, if
     /// it tracks them.
     fn leader_expiry(&self, _settings: &P::Settings) -> Option<(Micros, Micros)> {

@@ -12,8 +12,8 @@ use super::network::message::MessageKind;
 use super::protocol::ElectionRequirements;
 use super::time::Micros;
 use super::{
-    DisableableRule, Field, InvariantStatus, LogEntry, LogExtent, Members, NodeSet, ProcessId, Replication, Value,
-    WritePath,
+    CastVote, DisableableRule, Field, InvariantStatus, LogEntry, LogExtent, Members, NodeSet, ProcessId, Replication,
+    Value, WritePath,
 };
 
 const LISTED_ENTRIES: usize = 32;
@@ -26,6 +26,7 @@ pub(crate) trait HasKernel {
     fn track_transitions(&mut self);
     fn log_extent(&self, slot: usize) -> Option<LogExtent>;
     fn log_entry(&self, slot: usize, position: usize) -> Option<LogEntry>;
+    fn proposed_leader(&self, slot: usize) -> Option<CastVote>;
     /// Rows that list log entries have only the latest `listed_entries`.
     fn inspect_listing(&self, process: ProcessId, listed_entries: usize) -> Inspection;
 }

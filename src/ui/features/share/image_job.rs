@@ -2,6 +2,7 @@
 
 use super::background::{Job, serve};
 use super::image_options::ImageSettings;
+use crate::ui::browser::error_message::ErrorMessage;
 use crate::ui::browser::loading::chunk_macro::chunk;
 use crate::ui::browser::workers::task::TaskKind;
 use conclave_engine::playback::{Recording, SeekTarget};
@@ -68,14 +69,14 @@ pub(super) struct Image {
     /// `None` for a still.
     pub span: Option<TimeSpan>,
     /// The SVG or the transcript, or else why there is none.
-    pub text: Result<String, String>,
+    pub text: Result<String, ErrorMessage>,
     /// Only a sequence diagram has it.
     pub mermaid: String,
 }
 
 impl Image {
     pub fn still(svg: Result<String, ExportError>) -> Image {
-        Image { span: None, text: svg.map_err(|error| error.to_string()), mermaid: String::new() }
+        Image { span: None, text: svg.map_err(|error| ErrorMessage(error.to_string())), mermaid: String::new() }
     }
 }
 
@@ -99,7 +100,7 @@ impl Job for ImageJob {
             ImageKind::Sequence => export_mermaid(run, span, context).unwrap_or_else(|error| error.to_string()),
             _ => String::new(),
         };
-        Image { span: Some(span), text: text.map_err(|error| error.to_string()), mermaid }
+        Image { span: Some(span), text: text.map_err(|error| ErrorMessage(error.to_string())), mermaid }
     }
 }
 

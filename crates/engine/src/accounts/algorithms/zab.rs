@@ -85,7 +85,7 @@ fn hopeless_favorite(sim: &dyn Simulation, failover: &Failover) -> Option<Obstac
         return None;
     }
     let able = sim.nodes_where(|node| sim.members().may_vote(node.id()) && node.reaches_quorum());
-    let vote_of = |node| sim.inspect(node).proposed_leader;
+    let vote_of = |node| sim.node(node).proposed_leader();
     // Each server counts the votes itself, so it joins a winner only if it has heard from a quorum too.
     let undecided = |favorite| -> NodeSet {
         let has_decided = |node| vote_of(node).is_some_and(|vote| vote.binding && vote.candidate == favorite);
@@ -96,7 +96,8 @@ fn hopeless_favorite(sim: &dyn Simulation, failover: &Failover) -> Option<Obstac
     let is_hopeless = |&node: &ProcessId| !can_lead(node) && !(sim.node(node).connected_nodes() & able).is_empty();
     // Each new round starts with other votes, but ends the same way unless a server settles on one that can win.
     let earlier = failover.current_stall().and_then(|stall| stall.obstacle.favorite());
-    let earlier = earlier.filter(|_| !sim.nodes().filter_map(Node::known_leader).any(can_lead));
+    let settled: NodeSet = sim.nodes().filter_map(Node::known_leader).collect();
+    let earlier = earlier.filter(|_| !settled.nodes().any(can_lead));
     let choice_of = |node| vote_of(node).map(|vote| vote.candidate);
     let current = choice_of(able.nodes().next()?).filter(|&it| able.nodes().all(|node| choice_of(node) == Some(it)));
     let favorite = earlier.into_iter().chain(current).filter(is_hopeless).max_by_key(|&node| sim.inspect(node).rank)?;

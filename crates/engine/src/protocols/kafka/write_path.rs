@@ -20,8 +20,8 @@ pub(super) fn write_path(view: &WorldView<'_, Process>, node: ProcessId) -> Opti
     let has_fetched = |other: ProcessId| {
         let last_fetch = leader.followers.get(&other.number()).and_then(|it| it.last_fetch);
         let is_in_exchange =
-            view.kernel.has_message_in_flight(node, other) || view.kernel.has_message_in_flight(other, node);
-        other == node || last_fetch.is_some_and(|(at, _)| at >= since || is_in_exchange)
+            || view.kernel.has_message_in_flight(node, other) || view.kernel.has_message_in_flight(other, node);
+        other == node || last_fetch.is_some_and(|(at, _)| at >= since || is_in_exchange())
     };
     let joining = acknowledgers.nodes().filter(|&other| !has_fetched(other)).collect();
     let brokers = |mask: u32| NodeSet::from_bits(mask >> 1);

@@ -112,6 +112,14 @@ impl Inspect for Zab {
         })
     }
 
+    fn proposed_leader(&self) -> Option<CastVote> {
+        (self.vote.leader != 0 && phase_id(self) != "broadcast").then(|| CastVote {
+            candidate: ProcessId::Node(self.vote.leader),
+            term: Term::new(self.vote.epoch.into()),
+            binding: !matches!(&self.role, ServerRole::Looking(looking) if !looking.finalizing),
+        })
+    }
+
     fn legend(_: &ZabSettings) -> Vec<LegendItem> {
         vec![
             HEARTBEAT,
@@ -210,11 +218,7 @@ fn add_election_state(server: &Zab, inspection: &mut Inspection) {
     }
     inspection.subtitle = Some(("zxid", DisplayValue::Text(zxid.to_string())));
     inspection.subtitle_kind = SubtitleKind::Zxid;
-    inspection.proposed_leader = (server.vote.leader != 0).then(|| CastVote {
-        candidate: ProcessId::Node(server.vote.leader),
-        term: Term::new(server.vote.epoch.into()),
-        binding: !matches!(&server.role, ServerRole::Looking(looking) if !looking.finalizing),
-    });
+    inspection.proposed_leader = server.proposed_leader();
 }
 
 fn sync_mode_id(sync_mode: SyncMode) -> &'static str {

@@ -257,7 +257,7 @@ impl TransitionTracker {
         let Some(leader) = self.chosen.or(sim.leader()) else { return };
         let members = sim.members();
         let followers = (sim.node(leader).connected_nodes() & (members.voters | members.learners)) - leader.into();
-        let is_serving = |&node: &ProcessId| sim.inspect(node).proposed_leader.is_none();
+        let is_serving = |&node: &ProcessId| sim.node(node).proposed_leader().is_none();
         self.caught_up = (followers & up_to_date_nodes(sim, leader)).nodes().filter(is_serving).collect();
         for follower in (self.caught_up - before).nodes() {
             self.add(TransitionKind::CaughtUp, follower, Mark::now(sim), self.caught_up == followers);

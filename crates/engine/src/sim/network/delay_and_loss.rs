@@ -243,8 +243,10 @@ impl Network {
     }
 
     /// Whether messages can pass between two processes in both directions.
+    #[inline]
     pub fn is_linked(&self, one: ProcessId, other: ProcessId) -> bool {
-        !self.is_blocked(one, other) && !self.is_blocked(other, one)
+        let is_open = |link: &Link| !link.cut && link.backoff.is_none_or(|backoff| !backoff.follows_cut);
+        is_open(self.link(one, other)) && is_open(self.link(other, one))
     }
 
     /// Whether neither direction of a link is cut.

@@ -4,7 +4,7 @@ use super::{Log, Work};
 use crate::sim::cluster::term_and_role::{Role, RoleState, Term};
 use crate::sim::facts::Standing;
 use crate::sim::kernel::{Kernel, ProcessRuntime};
-use crate::sim::{DiskConfig, Micros, NodeSet, ProcessId, Simulation, Status};
+use crate::sim::{CastVote, DiskConfig, Micros, NodeSet, ProcessId, Simulation, Status};
 
 /// The current state of one process, from `sim.node(id)`.
 ///
@@ -43,6 +43,11 @@ impl<'a> Node<'a> {
     /// The process's ID, which prints as its default name, such as `N3`.
     pub fn id(self) -> ProcessId {
         self.id
+    }
+
+    /// The leader that a Zab server votes for, until it serves clients.
+    pub fn proposed_leader(self) -> Option<CastVote> {
+        self.sim.proposed_leader(self.slot)
     }
 
     /// The role that it believes it has. A paused node keeps its role, and a crashed one counts as a follower.

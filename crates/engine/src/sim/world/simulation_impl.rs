@@ -9,7 +9,7 @@ use crate::sim::protocol::Transport;
 use crate::sim::protocol::{ElectionRequirements, Protocol, ProtocolSettings, Timer};
 use crate::sim::simulation::HasKernel;
 use crate::sim::{
-    Changes, DISABLED_RULES_KEY, DisableableRule, Fault, Field, Initiator, Inspection, InvariantChecker,
+    CastVote, Changes, DISABLED_RULES_KEY, DisableableRule, Fault, Field, Initiator, Inspection, InvariantChecker,
     InvariantStatus, Kernel, LogEntry, LogExtent, Members, Micros, NodeSet, ProcessId, Replication, Settings,
     Simulation, TimerProgress, Value, WritePath,
 };
@@ -33,6 +33,10 @@ impl<P: Protocol> HasKernel for World<P> {
 
     fn log_entry(&self, slot: usize, position: usize) -> Option<LogEntry> {
         P::log_entry(self.processes[slot].as_ref(), &self.disks[slot], position)
+    }
+
+    fn proposed_leader(&self, slot: usize) -> Option<CastVote> {
+        self.processes[slot].as_ref()?.proposed_leader()
     }
 
     fn inspect_listing(&self, process: ProcessId, listed_entries: usize) -> Inspection {

@@ -200,7 +200,7 @@ impl Stretch<'_> {
         let just_ended =
             |it: &Tenure| it.process == node && it.until.is_some_and(|at| at + STEP_DOWN_GRACE >= self.from);
         // A Zab server wins the vote well before it leads.
-        let has_won_vote = sim.inspect(node).proposed_leader.is_some_and(|vote| vote.binding && vote.candidate == node);
+        let has_won_vote = sim.node(node).proposed_leader().is_some_and(|vote| vote.binding && vote.candidate == node);
         [
             (LEADS, leads),
             (STILL_LEADS, leads),

@@ -73,7 +73,10 @@ impl Timeline {
             timeline.record(&words, simulation, event);
             timeline.record_acceptances(simulation, event);
             timeline.record_elections(&words, simulation, event);
-            timeline.writes.record(simulation, event.at);
+            // All events of a step see the same state.
+            if event.id + 1 == simulation.event_count() {
+                timeline.writes.record(simulation, event.at);
+            }
             true
         })?;
         if let Some(action) = timeline.action.take() {

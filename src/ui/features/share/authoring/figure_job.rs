@@ -40,15 +40,9 @@ pub(super) struct RecordedFigure {
 
 impl Job for FigureJob {
     const KIND: TaskKind = TaskKind::Figure;
-    type Output = Result<RecordedFigure, String>;
+    type Output = Result<RecordedFigure, ErrorMessage>;
 
     fn run(&self) -> Self::Output {
-        self.record().map_err(|ErrorMessage(message)| message)
-    }
-}
-
-impl FigureJob {
-    fn record(&self) -> Result<RecordedFigure, ErrorMessage> {
         let figure = parse_scenario(&self.text)?;
         let span_from = |start: Option<Micros>| {
             let story = Story::plan(&figure, start, figure.scenario.until);

@@ -78,7 +78,7 @@ fn HtmlOutput(draft: Draft, base_url: BaseUrl, hosts_script: RwSignal<bool>) -> 
     let field = move || match html.get() {
         None => view! { <JobProgress/> }.into_any(),
         Some(Ok(html)) => view! { <CopyField text=html label=t!("authoring-format-html") rows=4/> }.into_any(),
-        Some(Err(message)) => view! { <p class="hint wrong" role="alert">{message}</p> }.into_any(),
+        Some(Err(error)) => view! { <p class="hint wrong" role="alert">{error.0}</p> }.into_any(),
     };
     view! {
         {move || (!hosts_script.get()).then(|| view! { <LocalUrlWarning base_url/> })}

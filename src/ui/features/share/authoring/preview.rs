@@ -141,7 +141,7 @@ impl Preview {
             self.recording.set(None);
             match figure {
                 Ok(figure) => self.show(text, figure),
-                Err(message) => self.problem.set(message),
+                Err(error) => self.problem.set(error.0),
             }
         });
     }
