@@ -43,6 +43,8 @@ struct ElementState {
 pub struct Preview {
     draft: Draft,
     container: NodeRef<html::Div>,
+    /// It joins the page with its first recording, because it reports an error if it has no run.
+    element: StoredValue<Option<Element>, LocalStorage>,
     text: Memo<String>,
     state: StoredValue<ElementState>,
     background: Background,
@@ -59,6 +61,7 @@ impl Preview {
         Preview {
             draft,
             container: NodeRef::new(),
+            element: StoredValue::new_local(None),
             text: draft.text(),
             state: StoredValue::new(ElementState::default()),
             background: Background::new(draft.session()),
@@ -100,7 +103,7 @@ impl Preview {
     }
 
     fn element(self) -> Option<Element> {
-        self.container.get_untracked()?.first_element_child()
+        self.element.get_value()
     }
 
     /// Brings the element up to date. After a new recording, its `ready` event leads back here.
@@ -148,7 +151,7 @@ impl Preview {
 
     /// Gives the element a new run.
     fn show(self, text: String, figure: RecordedFigure) {
-        let Some(element) = self.element() else { return };
+        let Some((element, container)) = self.element().zip(self.container.get_untracked()) else { return };
         let RecordedFigure { attributes, start, span, warning, .. } = figure;
         self.problem.set(warning);
         self.state.update_value(|it| (it.text, it.start, it.span, it.is_loading) = (text, start, span, true));
@@ -157,6 +160,9 @@ impl Preview {
                 Some((_, value)) => element.set_attribute(name, value),
                 None => element.remove_attribute(name),
             };
+        }
+        if !element.is_connected() {
+            let _ = container.append_child(&element);
         }
     }
 
@@ -192,14 +198,14 @@ impl Preview {
     }
 
     /// Creates the element, and loads the script that defines it.
-    fn mount(self, container: &Element) -> Result<(), JsValue> {
+    fn create_element(self) -> Result<(), JsValue> {
         let element = document().create_element("leader-election")?;
         element.set_attribute("autoplay", "false")?;
         element.set_attribute("theme", "page")?;
         for event in ["ready", "error", "statechange", "time"] {
             add_listener(&element, event, move |event: Event| self.receive(&event));
         }
-        container.append_child(&element)?;
+        self.element.set_value(Some(element));
         if let (None, Some(head)) = (dom::query("script[src='embed.js']"), dom::query("head")) {
             let script = document().create_element("script")?;
             script.set_attribute("src", "embed.js")?;
@@ -215,12 +221,11 @@ pub fn PreviewFrame(preview: Preview) -> impl IntoView {
     let is_working = Memo::new(move |_| preview.draft.session().work_progress().read().is_some());
     Effect::new(move |_| {
         preview.text.track();
-        let Some(container) = preview.container.get() else { return };
         if !Preview::is_available() {
             return preview.problem.set(t!("share-no-preview").into());
         }
         if preview.element().is_none() {
-            scope.run(|| preview.mount(&container));
+            scope.run(|| preview.create_element());
         }
         untrack(|| preview.update());
     });
