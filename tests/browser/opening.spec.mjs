@@ -96,6 +96,19 @@ test("an early press is marked, and happens once, at the moment that was on scre
   await expect(new ShareDialog(page).output).toBeVisible();
 });
 
+test("before there is a leader, an early Crash hits the node that was tapped", async ({ page }) => {
+  const [opening, play] = [new Opening(page), new PlayPage(page)];
+  await page.addInitScript(playUpTo, 500);
+  const start = await openEarly(page);
+  await expect(opening.title).toBeVisible();
+  await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
+  await opening.button("Crash node").dblclick({ force: true });
+  await start();
+  await waitInPage(page, 200);
+  await expect(play.stage.crashedNodes).toHaveAccessibleName(/^N3/);
+  await expect(play.contextMenu).toBeHidden();
+});
+
 test("an early Pause turns into Play, which lets the opening go on", async ({ page }) => {
   const [opening, play] = [new Opening(page), new PlayPage(page)];
   const start = await openEarly(page);

@@ -1,4 +1,5 @@
 // Share's exports run in a worker, and give the same result without one.
+import { readFileSync } from "node:fs";
 import { FigureTab, ShareDialog } from "./pages/share.mjs";
 import { TextEditor } from "./pages/files.mjs";
 import { openApp } from "./support/app.mjs";
@@ -25,13 +26,40 @@ test("an export shows its progress, and choosing another one cancels it", async 
   const still = await share.previewImage.getAttribute("src");
   await share.button("Animation").click();
   await expect(share.preview.getByRole("progressbar")).toBeVisible();
-  await expect(share.button("Save SVG")).toBeDisabled();
   await share.button("Still image").click();
   worker.release();
   await expect(share.previewImage).toHaveAttribute("src", still);
-  await expect(share.button("Save SVG")).toBeEnabled();
   await expect.poll(() => page.workers()).toEqual([]);
 });
+
+test("Save right after typing a time saves the new range", async ({ page }) => {
+  const share = new ShareDialog(page);
+  await openApp(page, "#/play/raft?t=2s");
+  await share.open("Image");
+  await share.chooseExport("Sequence diagram");
+  const before = await share.previewImage.getAttribute("src");
+  await share.endTime.fill(String(Number(await share.startTime.inputValue()) + 60));
+  const [file] = await Promise.all([page.waitForEvent("download"), share.button("Save SVG").click({ delay: 100 })]);
+  const after = await share.previewImage.getAttribute("src");
+  expect(after).not.toBe(before);
+  expect(readFileSync(await file.path(), "utf8")).toBe(await (await fetch(after)).text());
+});
+
+for (const format of ["Code block", "HTML"]) {
+  test(`Copy right after an edit copies the edited figure: ${format}`, async ({ page, context }) => {
+    const [share, figure] = [new ShareDialog(page), new FigureTab(page)];
+    await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+    await openApp(page, "#/play/raft?t=1s");
+    await share.open("Figure");
+    await share.button(format).click();
+    await figure.addCaption("First");
+    await expect(share.root.getByRole("textbox", { name: format })).toHaveValue(/First/);
+    await figure.captions.fill("Second");
+    await share.button("Copy").dispatchEvent("click");
+    await expect(share.button("Copied")).toBeVisible();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toContain("Second");
+  });
+}
 
 for (const scenario of [
   "algorithm: zab, script: [{ at: 1s, request: x=1, caption: A write }], figure: { show: [roles, values] }",

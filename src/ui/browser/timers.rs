@@ -92,6 +92,13 @@ pub async fn next_frame() {
     let _ = wasm_bindgen_futures::JsFuture::from(frame).await;
 }
 
+/// Resolves at once if `is_waiting` is false, or else in the first frame in which it is.
+pub async fn wait_while(is_waiting: Signal<bool>) {
+    while is_waiting.get_untracked() {
+        next_frame().await;
+    }
+}
+
 /// Resolves after the delay. With a delay of zero, a long task lets the browser handle input and paint.
 pub async fn sleep(delay_ms: u32) {
     gloo_timers::future::TimeoutFuture::new(delay_ms).await;

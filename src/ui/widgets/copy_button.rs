@@ -2,7 +2,7 @@
 
 use crate::ui::browser::clipboard::write_clipboard;
 use crate::ui::browser::scope::spawn;
-use crate::ui::browser::timers::Timer;
+use crate::ui::browser::timers::{Timer, wait_while};
 use conclave_text::t;
 use leptos::html;
 use leptos::prelude::*;
@@ -13,12 +13,13 @@ pub fn CopyField(
     #[prop(into)] text: Signal<String>,
     label: &'static str,
     #[prop(default = 3)] rows: u32,
+    #[prop(optional)] is_outdated: Signal<bool>,
 ) -> impl IntoView {
     let field: NodeRef<html::Textarea> = NodeRef::new();
     view! {
         <div class="copied">
             <textarea node_ref=field readonly rows=rows aria-label=label spellcheck="false" prop:value=text></textarea>
-            <CopyButton text label=t!("share-copy") class="btn primary" field/>
+            <CopyButton text label=t!("share-copy") class="btn primary" field is_outdated/>
         </div>
     }
 }
@@ -30,12 +31,16 @@ pub fn CopyButton(
     label: &'static str,
     #[prop(default = "btn")] class: &'static str,
     #[prop(optional)] field: NodeRef<html::Textarea>,
+    /// While `text` is about to change, a click waits for it.
+    #[prop(optional)]
+    is_outdated: Signal<bool>,
 ) -> impl IntoView {
     let feedback = RwSignal::new(None::<&'static str>);
     let reset_timer = Timer::default();
     let copy = move |_| {
-        let text = text.get_untracked();
         spawn(async move {
+            wait_while(is_outdated).await;
+            let text = text.get_untracked();
             let message = match (write_clipboard(&text).await, field.get_untracked()) {
                 (Ok(_), _) => t!("share-copied"),
                 (Err(_), Some(field)) => {

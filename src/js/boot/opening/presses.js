@@ -113,19 +113,36 @@ export class EarlyPresses {
     this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
   }
 
+  /** Closes the menu that the latest tap on the stage opens, which leaves its node selected. */
+  #keepSelection() {
+    const tap = this.#presses.findLast(({ opensPopup, mark }) => opensPopup && mark?.matches(".press-mark"));
+    if (!tap) return;
+    tap.opensPopup = false;
+    this.#addKey({ key: "Escape", bubbles: true });
+  }
+
+  /** @param {KeyboardEventInit} key */
+  #addKey(key) {
+    this.#add({ name: "", repeat: (app) => app.dispatchEvent(new KeyboardEvent("keydown", key)) });
+  }
+
   /** @param {MouseEvent} event */
   #onClick(event) {
     const button = /** @type {Element} */ (event.target).closest("button, .skip-link");
     if (!button) return;
     event.preventDefault();
+    const isRepeated = this.#presses.some(({ mark }) => mark === button);
+    // An earlier press can supply what the button lacks, such as a node. Its label will then be different.
+    const awaitsTarget = button.ariaDisabled === "true" && !isRepeated;
+    if (awaitsTarget) this.#keepSelection();
     this.#dropPopups();
     if (button.matches(PLAY_BUTTON)) return this.#togglePlayback();
     // A second press would close the panel that the first one opens.
-    if (button.matches(OPENERS) && this.#presses.some(({ mark }) => mark === button)) return;
+    if (button.matches(OPENERS) && isRepeated) return;
     const label = labelOf(button);
     // After an earlier press, the same button may do something else, such as Restart instead of Crash.
     const repeat = (/** @type {HTMLElement} */ control) =>
-      control.isConnected && labelOf(control) === label && control.click();
+      control.isConnected && (awaitsTarget || labelOf(control) === label) && control.click();
     this.#add({ name: nameOf(button), repeat, mark: button, opensPopup: button.matches(POPUPS) });
   }
 
@@ -204,7 +221,7 @@ export class EarlyPresses {
     if (event.key === "/" && field?.offsetParent) return field.focus();
     if (event.repeat) return;
     if (event.key === " ") return this.#togglePlayback();
-    this.#add({ name: "", repeat: (app) => app.dispatchEvent(new KeyboardEvent("keydown", event)) });
+    this.#addKey(event);
   }
 }
 

@@ -14,6 +14,7 @@ use crate::ui::browser::downloads::{download_url, svg_data_url};
 use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::reactive::render_effect;
 use crate::ui::browser::scope::{spawn, spawn_for_app};
+use crate::ui::browser::timers::wait_while;
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
 use crate::ui::features::image_export::png_export::save_svg_as_png;
 use crate::ui::features::image_export::style_sheets::AppStyles;
@@ -111,6 +112,18 @@ fn export_from_session(session: Session, job: &ImageJob, moment: Moment) -> Opti
     }
 }
 
+/// Saves an export in the format that the extension of `name` stands for.
+fn download(text: String, styles: &AppStyles, name: String) {
+    match name.rsplit('.').next() {
+        Some("svg") => download_url(&svg_data_url(&text), &name),
+        Some("png") => {
+            let tokens = styles.sheets().tokens.to_owned();
+            spawn_for_app(async move { save_svg_as_png(&EmbeddedFont::load(&tokens).await.add_to(&text), name) });
+        }
+        _ => download_url(&format!("data:text/plain;charset=utf-8,{}", js_sys::encode_uri_component(&text)), &name),
+    }
+}
+
 /// The options, preview and buttons for every export type except GIF.
 #[component]
 fn SvgPanel(
@@ -148,21 +161,14 @@ fn SvgPanel(
     let mermaid_text = Signal::derive(move || output.read().as_ref().map(|it| it.mermaid.clone()).unwrap_or_default());
     let svg = move || output.read().as_ref()?.text.clone().ok();
     let transcript_text = Signal::derive(move || svg().unwrap_or_default());
-    let save_text = move |_| {
-        if let Some(text) = svg() {
-            let data_url = format!("data:text/plain;charset=utf-8,{}", js_sys::encode_uri_component(&text));
-            download_url(&data_url, &file_name(session, kind.get(), "txt"));
-        }
-    };
-    let save_svg = move |_| {
-        if let Some(svg) = svg() {
-            download_url(&svg_data_url(&svg), &file_name(session, kind.get(), "svg"));
-        }
-    };
-    let save_png = move |_| {
-        let tokens = sheets.with(|sheets| sheets.as_ref().map(|styles| styles.sheets().tokens.to_owned()));
-        let (Some((svg, tokens)), name) = (svg().zip(tokens), file_name(session, kind.get(), "png")) else { return };
-        spawn_for_app(async move { save_svg_as_png(&EmbeddedFont::load(&tokens).await.add_to(&svg), name) });
+    let is_outdated = Signal::derive(move || output.read().is_none());
+    // Pressing Save commits a typed time, which starts a new export.
+    let save = move |extension: &'static str| {
+        spawn(async move {
+            wait_while(is_outdated).await;
+            let (Some((text, styles)), kind) = untrack(|| (svg().zip(sheets.get()), kind.get())) else { return };
+            download(text, &styles, file_name(session, kind, extension));
+        });
     };
     view! {
         <div class="share-options">
@@ -172,7 +178,7 @@ fn SvgPanel(
             {options.size_field(Signal::derive(move || !matches!(kind.get(), ImageKind::Still | ImageKind::Animation)))}
         </div>
         <p class="hint wrong" role="status">{move || moment.range.error()}</p>
-        <div class="share-picture" role="group" aria-label=t!("share-preview") tabindex="0">
+        <div class="share-picture fixed-height" role="group" aria-label=t!("share-preview") tabindex="0">
             {move || output.with(|output| match output.as_ref().map(|image| &image.text) {
                 None => view! { <JobProgress/> }.into_any(),
                 Some(Ok(text)) if kind.get() == ImageKind::Transcript => view! { <pre>{text.clone()}</pre> }.into_any(),
@@ -181,20 +187,20 @@ fn SvgPanel(
             })}
         </div>
         <p class="hint">{move || if kind.get() == ImageKind::Animation { t!("share-animation-hint") } else { "" }}</p>
-        <fieldset class="dialog-foot" disabled=move || output.read().is_none()>
-            {move || (kind.get() == ImageKind::Sequence).then(|| view! { <CopyButton text=mermaid_text label=t!("share-copy-mermaid")/> })}
+        <div class="dialog-foot">
+            {move || (kind.get() == ImageKind::Sequence).then(|| view! { <CopyButton text=mermaid_text label=t!("share-copy-mermaid") is_outdated/> })}
             {move || match kind.get() {
                 ImageKind::Transcript => view! {
-                    <CopyButton text=transcript_text label=t!("share-copy")/>
-                    <button class="btn primary" data-act="SaveText" on:click=save_text>{t!("share-save-transcript")}</button>
+                    <CopyButton text=transcript_text label=t!("share-copy") is_outdated/>
+                    <button class="btn primary" data-act="SaveText" on:click=move |_| save("txt")>{t!("share-save-transcript")}</button>
                 }
                 .into_any(),
                 kind => view! {
-                    {(kind != ImageKind::Animation).then(|| view! { <button class="btn" data-act="SavePng" on:click=save_png>{t!("share-save-png")}</button> })}
-                    <button class="btn primary" data-act="SaveSvg" on:click=save_svg>{t!("share-save-svg")}</button>
+                    {(kind != ImageKind::Animation).then(|| view! { <button class="btn" data-act="SavePng" on:click=move |_| save("png")>{t!("share-save-png")}</button> })}
+                    <button class="btn primary" data-act="SaveSvg" on:click=move |_| save("svg")>{t!("share-save-svg")}</button>
                 }
                 .into_any(),
             }}
-        </fieldset>
+        </div>
     }
 }

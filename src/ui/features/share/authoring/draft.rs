@@ -64,6 +64,11 @@ impl Draft {
         self.text
     }
 
+    /// Whether `figure` and `text` have yet to follow an edit.
+    pub fn is_settling(self) -> bool {
+        self.timer.is_pending()
+    }
+
     /// What `text` had to change in the author's file.
     pub fn rewrite_notice(self) -> Option<String> {
         self.file.read().notice()

@@ -4,7 +4,7 @@ use super::draft::Draft;
 use super::figure_job::FigureJob;
 use super::preview::Preview;
 use crate::ui::browser::loading::lazy_view::Lazy;
-use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::features::share::background::{Background, JobProgress};
 use crate::ui::features::share::base_url::{BaseUrl, LocalUrlWarning};
 use crate::ui::features::share::gif::load_gif_panel;
@@ -27,6 +27,7 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
     let format = RwSignal::new(Format::CodeBlock);
     let hosts_script = RwSignal::new(false);
     let text = draft.text();
+    let is_outdated = Signal::derive(move || draft.is_settling());
     let formats = [
         (Format::CodeBlock, t!("authoring-format-code-block")),
         (Format::Html, t!("authoring-format-html")),
@@ -44,7 +45,7 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
     let content = move || {
         match format.get() {
         Format::CodeBlock => view! {
-            <CopyField text=Signal::derive(move || code_block(&text.get())) label=t!("authoring-format-code-block") rows=4/>
+            <CopyField text=Signal::derive(move || code_block(&text.get())) label=t!("authoring-format-code-block") rows=4 is_outdated/>
             <p class="hint">{t!("authoring-code-block-hint")}</p>
         }
         .into_any(),
@@ -67,17 +68,24 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
 #[component]
 fn HtmlOutput(draft: Draft, base_url: BaseUrl, hosts_script: RwSignal<bool>) -> impl IntoView {
     let site = move || if hosts_script.get() { String::new() } else { base_url.url.get() };
-    let (background, html) = (Background::new(draft.session()), RwSignal::new(None));
+    let (background, is_recording) = (Background::new(draft.session()), RwSignal::new(true));
+    let (html, result) = (RwSignal::new(String::new()), RwSignal::new(None));
     render_effect(move || {
         let job = FigureJob { text: draft.text().get(), site: site(), moment: None };
         // `BaseUrl` has already rejected characters that could end the attribute.
         let script = format!("<script src=\"{}embed.js\" defer></script>", job.site);
-        html.set(None);
-        background.start(job, move |figure| html.set(Some(figure.map(|it| format!("{script}\n\n{}\n", it.html)))));
+        is_recording.set(true);
+        background.start(job, move |figure| {
+            result.set_if_changed(Some(figure.map(|it| html.set(format!("{script}\n\n{}\n", it.html)))));
+            is_recording.set(false);
+        });
     });
-    let field = move || match html.get() {
+    let is_outdated = Signal::derive(move || draft.is_settling() || is_recording.get());
+    let field = move || match result.get() {
         None => view! { <JobProgress/> }.into_any(),
-        Some(Ok(html)) => view! { <CopyField text=html label=t!("authoring-format-html") rows=4/> }.into_any(),
+        Some(Ok(())) => {
+            view! { <CopyField text=html label=t!("authoring-format-html") rows=4 is_outdated/> }.into_any()
+        }
         Some(Err(error)) => view! { <p class="hint wrong" role="alert">{error.0}</p> }.into_any(),
     };
     view! {
