@@ -3,16 +3,17 @@ import { readFile } from "node:fs/promises";
 import { setImmediate as nextTask } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { GlobalRegistrator } from "@happy-dom/global-registrator";
-import { PLAY_BUTTON } from "../../src/js/boot/opening/page.js";
+import { ACTION_BUTTONS, PLAY_BUTTON } from "../../src/js/boot/opening/page.js";
 import { listChanges, snapshot, toHtml } from "./patches.mjs";
 import { SvgCanvas } from "./svg-canvas.mjs";
 
-/* global document, HTMLCanvasElement, Window */
+/* global document, HTMLCanvasElement, KeyboardEvent, Window */
 
 /** @type {{ app: string, device: import("./index.mjs").Device, frames: number, frameMs: number }} */
 const { app, device, frames, frameMs } = workerData;
 /** A narrow timeline, so that a label that fits here fits on every screen. */
 const TIMELINE = { width: 440, height: 44 };
+const NODE_KEYS = "12345";
 const MEDIA = {
   "max-width": device.layout === "phone",
   "pointer: coarse": device.pointer === "touch",
@@ -95,6 +96,17 @@ async function pressPlayButton() {
   return listChanges(before, snapshot(button));
 }
 
+/** Selects each node with its key, and lists the labels of the action buttons. */
+async function listActionLabels() {
+  const labels = [];
+  for (const key of NODE_KEYS) {
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+    await nextTask();
+    labels.push([...document.querySelectorAll(ACTION_BUTTONS)].map((button) => button.textContent));
+  }
+  return labels;
+}
+
 // The app only logs some of its errors, and would then wait forever.
 console.error = (message) => {
   throw new Error(`The app failed while its opening was recorded: ${message}`);
@@ -112,4 +124,4 @@ for (let frame = 1; frame < frames; frame++) {
   shown = next;
 }
 const playButtonChanges = [await pressPlayButton(), await pressPlayButton()];
-parentPort?.postMessage({ html, patches, playButtonChanges });
+parentPort?.postMessage({ html, patches, playButtonChanges, actionLabels: await listActionLabels() });

@@ -96,16 +96,22 @@ test("an early press is marked, and happens once, at the moment that was on scre
   await expect(new ShareDialog(page).output).toBeVisible();
 });
 
-test("before there is a leader, an early Crash hits the node that was tapped", async ({ page }) => {
+test("an early action names and hits the node that was tapped", async ({ page }) => {
   const [opening, play] = [new Opening(page), new PlayPage(page)];
   await page.addInitScript(playUpTo, 500);
   const start = await openEarly(page);
   await expect(opening.title).toBeVisible();
   await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
-  await opening.button("Crash node").dblclick({ force: true });
+  await opening.button("Crash N3").dblclick();
+  await mouse(page).tap(await centerOf(opening.nodes.nth(3)));
+  await opening.button("Crash N4").click();
+  await page.keyboard.press("5");
+  await opening.button("Crash N5").click();
   await start();
-  await waitInPage(page, 200);
-  await expect(play.stage.crashedNodes).toHaveAccessibleName(/^N3/);
+  await expect(play.stage.crashedNodes).toHaveCount(3);
+  for (const [index, name] of [/^N3/, /^N4/, /^N5/].entries()) {
+    await expect(play.stage.crashedNodes.nth(index)).toHaveAccessibleName(name);
+  }
   await expect(play.contextMenu).toBeHidden();
 });
 
@@ -148,7 +154,6 @@ test.describe("after the election", () => {
     const [opening, play] = [new Opening(page), new PlayPage(page)];
     const start = await openEarly(page);
     await expect(opening.title).toBeVisible();
-    await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
     await opening.button("Crash N1").click();
     await opening.button("Crash the leader").click();
     await opening.button("Menu").click();

@@ -68,7 +68,8 @@ async function play(root, page, picture) {
     const wasLoading = loading.isConnected;
     const time = await nextFrame();
     // The simulator's clock starts with the first frame after it has taken over.
-    const isPaused = isStill || presses.holdsRun || wasLoading !== loading.isConnected;
+    const isPaused =
+      isStill || (hasFailed() ? presses.pausesRun : presses.holdsRun) || wasLoading !== loading.isConnected;
     if (!isPaused) position += Math.min(time - (previousTime ?? time), MAX_FRAME_MS);
     previousTime = time;
   };

@@ -1,21 +1,25 @@
 // Shows Play's page around the picture, as it was recorded: the header, the story, the buttons and the timeline.
 
 export const PLAY_BUTTON = "[aria-keyshortcuts=Space]";
+/** The buttons whose labels name the selected node. */
+export const ACTION_BUTTONS = ".action-bar [aria-disabled][aria-keyshortcuts]";
 
 export class RecordedPage {
   #root;
   #patches;
   #next = 0;
   #playButtonChanges;
+  #actionLabels;
 
   /**
    * @param {HTMLElement} root
    * @param {import("./recording.js").PageRecording} recording
    */
-  constructor(root, { html, patches, playButtonChanges }) {
+  constructor(root, { html, patches, playButtonChanges, actionLabels }) {
     this.#root = root;
     this.#patches = patches;
     this.#playButtonChanges = playButtonChanges;
+    this.#actionLabels = actionLabels;
     root.innerHTML = html;
   }
 
@@ -25,6 +29,15 @@ export class RecordedPage {
       const [, ...change] = this.#patches[this.#next++];
       applyChange(this.#root.children[0], change);
     }
+  }
+
+  /** @param {number} node Counted from 0. The action buttons name it, if it exists. */
+  showSelection(node) {
+    const buttons = this.#root.querySelectorAll(ACTION_BUTTONS);
+    this.#actionLabels[node]?.forEach((label, index) => {
+      buttons[index].children[0].textContent = label;
+      buttons[index].ariaDisabled = "false";
+    });
   }
 
   /** Turns Pause into Play, or back. */

@@ -2,6 +2,7 @@
 import { PLAY_BUTTON } from "./page.js";
 
 const CONTROLS = "button, a, input, select, [role=slider], .stage";
+const NODE = ".st-part-body";
 /** These are used by pointing and dragging. */
 const SURFACES = ".stage, [role=slider]";
 /** These only open something. Any other press is about the moment on screen, so the run waits there. */
@@ -21,6 +22,7 @@ const CLICK_SLOP_PX = 12;
  * @property {(control: HTMLElement) => void} repeat
  * @property {Element} [mark] Shows that the press is waiting.
  * @property {boolean} [opensPopup]
+ * @property {boolean} [selectsNode]
  */
 
 export class EarlyPresses {
@@ -56,6 +58,11 @@ export class EarlyPresses {
   /** Whether a waiting press is about the moment on screen. */
   get holdsRun() {
     return this.#presses.some(({ mark }) => !mark?.matches(OPENERS));
+  }
+
+  /** Whether the Play button has been left paused. */
+  get pausesRun() {
+    return this.#presses.filter(({ mark }) => mark?.matches(PLAY_BUTTON)).length % 2 === 1;
   }
 
   /** Whether a pointer is down, or the list of speeds is open. */
@@ -109,16 +116,12 @@ export class EarlyPresses {
     this.#setPresses([...this.#presses, press]);
   }
 
-  #dropPopups() {
-    this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
-  }
-
-  /** Closes the menu that the latest tap on the stage opens, which leaves its node selected. */
-  #keepSelection() {
-    const tap = this.#presses.findLast(({ opensPopup, mark }) => opensPopup && mark?.matches(".press-mark"));
-    if (!tap) return;
-    tap.opensPopup = false;
-    this.#addKey({ key: "Escape", bubbles: true });
+  /** A node's menu opens and closes again, because that leaves the node selected. */
+  #closePopups() {
+    const hasNodeMenu = this.#presses.some(({ opensPopup, selectsNode }) => opensPopup && selectsNode);
+    const kept = this.#presses.filter(({ opensPopup, selectsNode }) => !opensPopup || selectsNode);
+    this.#setPresses(kept.map((press) => ({ ...press, opensPopup: false })));
+    if (hasNodeMenu) this.#addKey({ key: "Escape", bubbles: true });
   }
 
   /** @param {KeyboardEventInit} key */
@@ -131,18 +134,15 @@ export class EarlyPresses {
     const button = /** @type {Element} */ (event.target).closest("button, .skip-link");
     if (!button) return;
     event.preventDefault();
-    const isRepeated = this.#presses.some(({ mark }) => mark === button);
-    // An earlier press can supply what the button lacks, such as a node. Its label will then be different.
-    const awaitsTarget = button.ariaDisabled === "true" && !isRepeated;
-    if (awaitsTarget) this.#keepSelection();
-    this.#dropPopups();
+    this.#closePopups();
     if (button.matches(PLAY_BUTTON)) return this.#togglePlayback();
     // A second press would close the panel that the first one opens.
-    if (button.matches(OPENERS) && isRepeated) return;
+    if (button.matches(OPENERS) && this.#presses.some(({ mark }) => mark === button)) return;
     const label = labelOf(button);
-    // After an earlier press, the same button may do something else, such as Restart instead of Crash.
+    // After an earlier press, the same button may do something else, such as Restart instead of Crash. A button that
+    // has become disabled says why.
     const repeat = (/** @type {HTMLElement} */ control) =>
-      control.isConnected && (awaitsTarget || labelOf(control) === label) && control.click();
+      control.isConnected && (labelOf(control) === label || control.ariaDisabled === "true") && control.click();
     this.#add({ name: nameOf(button), repeat, mark: button, opensPopup: button.matches(POPUPS) });
   }
 
@@ -192,17 +192,20 @@ export class EarlyPresses {
     };
     const isTap = Math.hypot(event.x - start.x, event.y - start.y) <= CLICK_SLOP_PX;
     const opensPopup = isTap && stroke.surface.matches(".stage");
-    this.#add({ name: nameOf(stroke.surface), repeat, mark: this.#createRing(start), opensPopup });
+    const node = nodeAt(start);
+    const selectsNode = opensPopup && Boolean(node);
+    if (node && selectsNode) this.#page.showSelection([...this.#root.querySelectorAll(NODE)].indexOf(node));
+    this.#add({ name: nameOf(stroke.surface), repeat, mark: this.#createRing(start, node), opensPopup, selectsNode });
   }
 
   /**
-   * Creates a ring around the node at the pointer, or else around the pointer.
+   * Creates a ring around the node, or else around the pointer.
    *
    * @param {PointerEvent} event
+   * @param {Element} [node]
    */
-  #createRing({ x, y }) {
-    const body = document.elementsFromPoint(x, y).find((element) => element.matches(".st-part-body *"));
-    const box = body?.closest(".st-part-body")?.getBoundingClientRect() ?? new DOMRect(x, y);
+  #createRing({ x, y }, node) {
+    const box = node?.getBoundingClientRect() ?? new DOMRect(x, y);
     const mark = Object.assign(document.createElement("div"), { className: "press-mark" });
     const [left, top, width] = [box.x + box.width / 2, box.y + box.height / 2, box.width].map((px) => `${px}px`);
     Object.assign(mark.style, { left, top, width });
@@ -211,7 +214,7 @@ export class EarlyPresses {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
-    if (event.key === "Escape") return this.#dropPopups();
+    if (event.key === "Escape") return this.#closePopups();
     const isTyping = /** @type {Element} */ (event.target).matches("input, select, #loading *");
     const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
     if (!this.#root.isConnected || isTyping || hasModifier || !SHORTCUT.test(event.key)) return;
@@ -221,8 +224,17 @@ export class EarlyPresses {
     if (event.key === "/" && field?.offsetParent) return field.focus();
     if (event.repeat) return;
     if (event.key === " ") return this.#togglePlayback();
+    if (/\d/.test(event.key)) this.#page.showSelection(Number(event.key) - 1);
     this.#addKey(event);
   }
+}
+
+/** @param {PointerEvent} event */
+function nodeAt({ x, y }) {
+  return document
+    .elementsFromPoint(x, y)
+    .map((element) => element.closest(NODE))
+    .find((node) => node !== null);
 }
 
 /**

@@ -5,6 +5,7 @@
  * @property {string} html The first frame.
  * @property {[ms: number, ...change: Change][]} patches In chronological order.
  * @property {Change[][]} playButtonChanges What the first and the second press do to the Play button.
+ * @property {string[][]} actionLabels The labels of the action buttons while each node is selected.
  *
  * @typedef {[path: number[], attribute: string | null, value: string | null]} Change Sets or removes an attribute of
  *   the element that the child indexes in `path` lead to. Without an attribute, it sets the element's HTML.
