@@ -45,6 +45,29 @@ test("Save right after typing a time saves the new range", async ({ page }) => {
   expect(readFileSync(await file.path(), "utf8")).toBe(await (await fetch(after)).text());
 });
 
+test("a range can be typed while the preview is being prepared", async ({ page }) => {
+  const share = new ShareDialog(page);
+  await openApp(page, "#/play/raft?t=2s");
+  const worker = await holdDownloads(page, /lab-worker\.js$/);
+  await share.open("Image");
+  await share.button("Transcript").click();
+  await share.setRange(310, 390);
+  worker.release();
+  await expect(share.preview).toContainText(/310.*390/);
+});
+
+test("Save GIF right after an edit of the figure saves it", async ({ page }) => {
+  const [share, figure] = [new ShareDialog(page), new FigureTab(page)];
+  await openApp(page, "#/play/raft?t=400");
+  await share.open("Figure");
+  await figure.addCaption("First");
+  await share.button("GIF").click();
+  await expect(share.saveGif).toBeEnabled();
+  await figure.captions.fill("Second");
+  await Promise.all([page.waitForEvent("download"), share.saveGif.click()]);
+  await expect(share.gifStatus).toContainText("Saved the GIF");
+});
+
 for (const format of ["Code block", "HTML"]) {
   test(`Copy right after an edit copies the edited figure: ${format}`, async ({ page, context }) => {
     const [share, figure] = [new ShareDialog(page), new FigureTab(page)];

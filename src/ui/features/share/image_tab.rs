@@ -12,7 +12,7 @@ use super::range_fields::RangeFields;
 use super::run_links::file_stem;
 use crate::ui::browser::downloads::{download_url, svg_data_url};
 use crate::ui::browser::loading::lazy_view::Lazy;
-use crate::ui::browser::reactive::render_effect;
+use crate::ui::browser::reactive::{SetIfChanged, render_effect};
 use crate::ui::browser::scope::{spawn, spawn_for_app};
 use crate::ui::browser::timers::wait_while;
 use crate::ui::features::image_export::embedded_font::EmbeddedFont;
@@ -142,6 +142,9 @@ fn SvgPanel(
     let is_still = Signal::derive(move || kind.get() == ImageKind::Still);
     let shows_steps = Signal::derive(move || !is_still.get() && has_steps(session));
     let (background, output) = (Background::new(session), RwSignal::new(None::<Image>));
+    let shown_span = RwSignal::new(TimeSpan { from: 0, to: 0 });
+    // The range can be edited meanwhile, so it shows the preferred span until the export has chosen one.
+    let show_span = move |span: Option<TimeSpan>| span.into_iter().for_each(|span| shown_span.set_if_changed(span));
     render_effect(move || {
         let Some(styles) = sheets.get() else { return };
         let (kind, settings) = (kind.get(), options.settings(styles, session, base_url.url.get(), shows_answers));
@@ -150,14 +153,17 @@ fn SvgPanel(
             Some((played, span)) => (played, vec![span], false),
             None => (recording.get_value(), moment.spans(kind.span_kind()), moment.is_key_span()),
         };
+        show_span(spans.first().copied());
         let job = ImageJob { run, kind, is_key, spans, settings };
         background.cancel();
         output.set(export_from_session(session, &job, moment));
         if output.read_untracked().is_none() {
-            background.start(job, move |image| output.set(Some(image)));
+            background.start(job, move |image| {
+                show_span(image.span);
+                output.set(Some(image));
+            });
         }
     });
-    let shown_span = Memo::new(move |_| moment.range.span().or_else(|| output.read().as_ref()?.span)).into();
     let mermaid_text = Signal::derive(move || output.read().as_ref().map(|it| it.mermaid.clone()).unwrap_or_default());
     let svg = move || output.read().as_ref()?.text.clone().ok();
     let transcript_text = Signal::derive(move || svg().unwrap_or_default());
@@ -173,7 +179,7 @@ fn SvgPanel(
     view! {
         <div class="share-options">
             <MomentField moment is_still hidden=shows_steps/>
-            <RangeFields range=moment.range shown=shown_span hidden=Signal::derive(move || is_still.get() || shows_steps.get())/>
+            <RangeFields range=moment.range shown=shown_span.into() hidden=Signal::derive(move || is_still.get() || shows_steps.get())/>
             {options.theme_field(true, Signal::derive(move || kind.get() == ImageKind::Transcript))}
             {options.size_field(Signal::derive(move || !matches!(kind.get(), ImageKind::Still | ImageKind::Animation)))}
         </div>

@@ -49,14 +49,14 @@ fn parse_ms(text: &str) -> Option<u64> {
     text.trim().parse().ok().map(|ms: u64| ms.min(MAX_TIME_MS))
 }
 
-/// `shown` is the range in use, whether typed or not, or `None` until it is known. Emptying a field brings back the default.
+/// `shown` is the range in use, whether typed or not. Emptying a field brings back the default.
 #[component]
 pub fn RangeFields(
     range: TypedRange,
-    shown: Signal<Option<TimeSpan>>,
+    shown: Signal<TimeSpan>,
     #[prop(into, default = Signal::stored(false))] hidden: Signal<bool>,
 ) -> impl IntoView {
-    let bounds_ms = move || shown.get().map(|span| [span.from / MILLISECOND, span.to / MILLISECOND]);
+    let bounds_ms = move || shown.with(|span| [span.from / MILLISECOND, span.to / MILLISECOND]);
     let field = |name: &'static str, index: usize| {
         let on_change = move |event| {
             let text = event_target_value(&event);
@@ -65,7 +65,7 @@ pub fn RangeFields(
             }
             let typed = parse_ms(&text);
             range.is_invalid.set(typed.is_none());
-            let Some(mut bounds) = untrack(bounds_ms) else { return };
+            let mut bounds = untrack(bounds_ms);
             if let Some(ms) = typed.filter(|&ms| ms != bounds[index]) {
                 bounds[index] = ms;
                 range.text.set(format!("{} {}", bounds[0], bounds[1]));
@@ -73,9 +73,9 @@ pub fn RangeFields(
         };
         let value = move || {
             range.text.track();
-            bounds_ms().map(|bounds| bounds[index].to_string()).unwrap_or_default()
+            bounds_ms()[index].to_string()
         };
-        view! { <input class="pick seed-field" inputmode="numeric" aria-label=name readonly=move || shown.get().is_none() prop:value=value on:change=scoped(on_change)/> }
+        view! { <input class="pick seed-field" inputmode="numeric" aria-label=name prop:value=value on:change=scoped(on_change)/> }
     };
     view! {
         <div class="field" class:gone=hidden role="group" aria-label=t!("share-range")>

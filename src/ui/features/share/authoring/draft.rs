@@ -23,6 +23,7 @@ pub struct Draft {
     text: Memo<String>,
     times: Memo<Vec<Option<Micros>>>,
     settled: Trigger,
+    is_settling: RwSignal<bool>,
     timer: Timer,
 }
 
@@ -47,7 +48,16 @@ impl Draft {
             session.setup().track();
             caption_times(&session.recording())
         });
-        Draft { session, figure, file, text, times, settled, timer: Timer::default() }
+        Draft {
+            session,
+            figure,
+            file,
+            text,
+            times,
+            settled,
+            is_settling: RwSignal::new(false),
+            timer: Timer::default(),
+        }
     }
 
     pub fn session(self) -> Session {
@@ -66,7 +76,7 @@ impl Draft {
 
     /// Whether `figure` and `text` have yet to follow an edit.
     pub fn is_settling(self) -> bool {
-        self.timer.is_pending()
+        self.is_settling.get()
     }
 
     /// What `text` had to change in the author's file.
@@ -121,7 +131,11 @@ impl Draft {
 
     fn save(self, scenario: Scenario) {
         self.session.set_figure(scenario.captions, scenario.figure);
-        self.timer.start(SETTLE_MS, move || self.settled.notify());
+        self.is_settling.set_if_changed(true);
+        self.timer.start(SETTLE_MS, move || {
+            self.settled.notify();
+            self.is_settling.set(false);
+        });
     }
 }
 

@@ -50,6 +50,8 @@ pub fn Output(draft: Draft, base_url: BaseUrl, shows_answers: bool) -> impl Into
         }
         .into_any(),
         Format::Html => view! { <HtmlOutput draft base_url hosts_script/> }.into_any(),
+        // An edit replaces the panel, which would cancel an export that had just begun.
+        Format::Gif if draft.is_settling() => view! { <JobProgress/> }.into_any(),
         Format::Gif => with_press_option(draft.figure().get(), Box::new(gif_panel)),
     }
     };

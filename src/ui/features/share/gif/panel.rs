@@ -130,7 +130,7 @@ pub fn GifPanel(session: Session, base_url: BaseUrl, shows_answers: bool, record
     };
     view! {
         <div class="share-options">
-            <RangeFields range shown=Signal::derive(move || Some(span.get()))/>
+            <RangeFields range shown=span.into()/>
             {options.theme_field(false, false.into())}
             {options.size_field(false.into())}
             <label class="field">{t!("share-gif-width")}
