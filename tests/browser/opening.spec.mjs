@@ -166,6 +166,15 @@ test.describe("after the election", () => {
     await expect(play.menu).toBeHidden();
   });
 
+  test("after an early Partition, a tap on a node doesn't select it", async ({ page }) => {
+    const opening = new Opening(page);
+    await openEarly(page);
+    await opening.button("Partition").click();
+    await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
+    await expect(opening.earlyPresses).toHaveCount(2);
+    await expect(opening.button("Crash N1")).toBeVisible();
+  });
+
   test("an early press that can be repeated counts each time", async ({ page }) => {
     const start = await openEarly(page);
     await new Opening(page).button("Write to N1").click({ clickCount: 2 });

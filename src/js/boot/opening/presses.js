@@ -9,6 +9,8 @@ const SURFACES = ".stage, [role=slider]";
 const OPENERS = ".site-header *, [aria-haspopup], [aria-controls]";
 /** These open a menu or a dialog, which a press on any other button would close. */
 const POPUPS = ".site-header button, [aria-haspopup]";
+/** After Partition, a tap ticks a node instead of selecting it. */
+const PICKER = "[aria-keyshortcuts=X]";
 /** The keys that can be shortcuts. Enter and Tab work as in any page. */
 const SHORTCUT = /^(.|Arrow(Left|Right)|Page(Up|Down))$/;
 /** A tap's click comes this soon after the finger has lifted. */
@@ -191,7 +193,8 @@ export class EarlyPresses {
       control.dispatchEvent(new PointerEvent("click", event));
     };
     const isTap = Math.hypot(event.x - start.x, event.y - start.y) <= CLICK_SLOP_PX;
-    const opensPopup = isTap && stroke.surface.matches(".stage");
+    const isPicking = this.#presses.some(({ mark }) => mark?.matches(PICKER));
+    const opensPopup = isTap && !isPicking && stroke.surface.matches(".stage");
     const node = nodeAt(start);
     const selectsNode = opensPopup && Boolean(node);
     if (node && selectsNode) this.#page.showSelection([...this.#root.querySelectorAll(NODE)].indexOf(node));
