@@ -56,6 +56,19 @@ test("a range can be typed while the preview is being prepared", async ({ page }
   await expect(share.preview).toContainText(/310.*390/);
 });
 
+test("Copy leaves the clipboard alone if the export fails", async ({ page, context }) => {
+  const share = new ShareDialog(page);
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await openApp(page, "#/play/raft?t=2s");
+  await page.evaluate(() => navigator.clipboard.writeText("Mine"));
+  await share.open("Image");
+  await share.chooseExport("Transcript");
+  await share.setRange(900, 500);
+  await expect(share.previewError).toBeVisible();
+  await share.button("Copy").click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe("Mine");
+});
+
 test("Save GIF right after an edit of the figure saves it", async ({ page }) => {
   const [share, figure] = [new ShareDialog(page), new FigureTab(page)];
   await openApp(page, "#/play/raft?t=400");

@@ -41,6 +41,10 @@ pub fn CopyButton(
         spawn(async move {
             wait_while(is_outdated).await;
             let text = text.get_untracked();
+            // A failed export must not empty the clipboard.
+            if text.is_empty() {
+                return;
+            }
             let message = match (write_clipboard(&text).await, field.get_untracked()) {
                 (Ok(_), _) => t!("share-copied"),
                 (Err(_), Some(field)) => {
