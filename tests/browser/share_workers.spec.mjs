@@ -64,9 +64,15 @@ test("Copy leaves the clipboard alone if the export fails", async ({ page, conte
   await share.open("Image");
   await share.chooseExport("Transcript");
   await share.setRange(900, 500);
-  await expect(share.previewError).toBeVisible();
-  await share.button("Copy").click();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe("Mine");
+  for (const [type, button] of [
+    ["Transcript", "Copy"],
+    ["Sequence diagram", "Copy as Mermaid"],
+  ]) {
+    await share.button(type).click();
+    await expect(share.previewError).toBeVisible();
+    await share.button(button).click();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe("Mine");
+  }
 });
 
 test("Save GIF right after an edit of the figure saves it", async ({ page }) => {

@@ -70,7 +70,7 @@ pub(super) struct Image {
     pub span: Option<TimeSpan>,
     /// The SVG or the transcript, or else why there is none.
     pub text: Result<String, ErrorMessage>,
-    /// Only a sequence diagram has it.
+    /// The Mermaid source of a sequence diagram. Empty for other kinds, and if that export fails.
     pub mermaid: String,
 }
 
@@ -97,7 +97,7 @@ impl Job for ImageJob {
         let spans = key_spans.as_ref().unwrap_or(&self.spans);
         let (span, text) = export_first_fitting(spans, &|span| export(run, span, context));
         let mermaid = match self.kind {
-            ImageKind::Sequence => export_mermaid(run, span, context).unwrap_or_else(|error| error.to_string()),
+            ImageKind::Sequence => export_mermaid(run, span, context).unwrap_or_default(),
             _ => String::new(),
         };
         Image { span: Some(span), text: text.map_err(|error| ErrorMessage(error.to_string())), mermaid }
