@@ -64,7 +64,7 @@ export function pageText(language, locales = LOCALES) {
   return (id) => {
     const pattern = bundle.getMessage(id)?.value;
     if (!pattern) throw new Error(`page.ftl has no message ${id}`);
-    return bundle.formatPattern(pattern, { at: "{at}", file: "{file}", language: "{language}", site: "{site}", status: "{status}" });
+    return bundle.formatPattern(pattern, { at: "{at}", buttons: "{buttons}", file: "{file}", language: "{language}", site: "{site}", status: "{status}" });
   };
 }
 

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { setImmediate as nextTask } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { GlobalRegistrator } from "@happy-dom/global-registrator";
-import { ACTION_BUTTONS, PLAY_BUTTON } from "../../src/js/boot/opening/page.js";
+import { ACTION_BUTTONS, NODE, PLAY_BUTTON } from "../../src/js/boot/opening/page.js";
 import { listChanges, snapshot, toHtml } from "./patches.mjs";
 import { SvgCanvas } from "./svg-canvas.mjs";
 
@@ -13,7 +13,6 @@ import { SvgCanvas } from "./svg-canvas.mjs";
 const { app, device, frames, frameMs } = workerData;
 /** A narrow timeline, so that a label that fits here fits on every screen. */
 const TIMELINE = { width: 440, height: 44 };
-const NODE_KEYS = "12345";
 const MEDIA = {
   "max-width": device.layout === "phone",
   "pointer: coarse": device.pointer === "touch",
@@ -99,8 +98,8 @@ async function pressPlayButton() {
 /** Selects each node with its key, and lists the labels of the action buttons. */
 async function listActionLabels() {
   const labels = [];
-  for (const key of NODE_KEYS) {
-    document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+  for (let node = 1; node <= document.querySelectorAll(NODE).length; node++) {
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: String(node), bubbles: true }));
     await nextTask();
     labels.push([...document.querySelectorAll(ACTION_BUTTONS)].map((button) => button.textContent));
   }

@@ -97,6 +97,18 @@ test("stepping, seeking and playing move both runs, and the URL chooses them", a
   await expect(compare.problems).toContainText("faults=crsh is not valid; using minority instead.");
 });
 
+test("the way to a distant time shows its progress, and Cancel stops both runs", async ({ page }) => {
+  const { controls } = await openCompare(page, "raft+zab/crash?t=2000");
+  await controls.seek(3_600_000);
+  await expect(controls.seekProgress).toBeVisible();
+  await controls.cancelSeekButton.click();
+  await expect(controls.seekProgress).toBeHidden();
+  await controls.expectTime().toBeGreaterThan(2000);
+  expect(await controls.time()).toBeLessThan(3_600_000);
+  const [left, right] = await page.getByRole("slider").all();
+  await expect(right).toHaveAttribute("aria-valuenow", await left.getAttribute("aria-valuenow"));
+});
+
 test("playback fast-forwards through idle time until both sides have a new leader", async ({ page }) => {
   const { compare, controls } = await openCompare(page, "raft+lease/none?t=3000");
   await compare.crash.click();

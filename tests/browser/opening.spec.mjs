@@ -107,7 +107,9 @@ test("an early action names and hits the node that was tapped", async ({ page })
   await opening.button("Crash N4").click();
   await page.keyboard.press("5");
   await opening.button("Crash N5").click();
+  await opening.button("Write to N5").click();
   await start();
+  await expect(page.locator(".stage .notice")).toHaveText(/^Skipped.*: Write to N5$/);
   await expect(play.stage.crashedNodes).toHaveCount(3);
   for (const [index, name] of [/^N3/, /^N4/, /^N5/].entries()) {
     await expect(play.stage.crashedNodes.nth(index)).toHaveAccessibleName(name);
@@ -172,6 +174,15 @@ test.describe("after the election", () => {
     await opening.button("Partition").click();
     await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
     await expect(opening.earlyPresses).toHaveCount(2);
+    await expect(opening.button("Crash N1")).toBeVisible();
+  });
+
+  test("an early tap on the background deselects the node", async ({ page }) => {
+    const opening = new Opening(page);
+    await openEarly(page);
+    await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
+    await expect(opening.button("Crash N3")).toBeVisible();
+    await opening.root.locator(".stage").click({ position: { x: 5, y: 5 } });
     await expect(opening.button("Crash N1")).toBeVisible();
   });
 
@@ -241,6 +252,16 @@ for (const url of ["./#/play/bully", "./?alg=ring", "./#/embed/raft", "./ with o
     await appStarted(page);
   });
 }
+
+test("after a failed download, the actions are disabled until Retry", async ({ page, allowErrors }) => {
+  allowErrors(/ERR_FAILED/, /Failed to fetch/);
+  await page.route(/_bg\.wasm$/, (route) => route.abort());
+  await page.goto("./");
+  await expect(new Opening(page).root.locator("button", { hasText: "Crash N1" })).toHaveAttribute("inert");
+  await page.unroute(/_bg\.wasm$/);
+  await page.getByRole("button", { name: "Retry" }).click();
+  await appStarted(page);
+});
 
 test("the app starts if the opening fails to load", async ({ page, allowErrors }) => {
   allowErrors(/ERR_FAILED/);

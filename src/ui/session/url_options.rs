@@ -52,7 +52,7 @@ pub fn appearance_query(view: &ViewOptions) -> String {
 /// Pauses the first time that playback passes `stop`.
 pub fn pause_at(session: Session, stop: Micros) {
     let generation = session.generation().get_untracked();
-    let is_done = StoredValue::new(session.now().get_untracked() >= stop);
+    let is_done = StoredValue::new(session.with_run(OpenRun::destination_time) >= stop);
     render_effect(move || {
         let now = session.now().get();
         let is_playing_same_run =

@@ -1,7 +1,8 @@
 //! Playing, pausing and the playback speed.
 
+use super::frame_throttle::BETWEEN_FRAMES;
 use super::{Frame, OpenRun, PacedFrame, Pacer};
-use conclave_engine::sim::{Changes, MILLISECOND, Micros};
+use conclave_engine::sim::{Changes, MILLISECOND, Micros, SECOND};
 use conclave_formats::url::playback_parameters::nearest_speed;
 use conclave_render::story::{SPEEDS, default_speed};
 use conclave_text::messages::run_status;
@@ -70,8 +71,19 @@ impl OpenRun {
         }
     }
 
-    /// Moves to time `to`, to keep in step with the other side of a comparison. `tenth` is as for `advance`, or 0
-    /// between frames.
+    /// Heads for time `to`, to keep in step with the other side of a comparison. Outside a frame, a long way is long work.
+    pub fn follow(&mut self, to: Micros, tenth: u64) {
+        if to == self.destination_time() {
+            return;
+        }
+        if self.work_progress().is_some() || tenth == BETWEEN_FRAMES && to > self.now() + SECOND {
+            self.seek(to);
+        } else {
+            self.sync_to(to, tenth);
+        }
+    }
+
+    /// Moves to time `to` as playback would. `tenth` is as for `advance`, or 0 between frames.
     pub fn sync_to(&mut self, to: Micros, tenth: u64) {
         let now = self.now();
         if to > now {

@@ -116,6 +116,11 @@ impl OpenRun {
         self.work.pending.as_ref().map_or(self.player.now(), |pending| pending.course.shown_time)
     }
 
+    /// The time that the unfinished work leads to, or else the current time.
+    pub fn destination_time(&self) -> Micros {
+        self.course().destination.at
+    }
+
     /// The course of the unfinished work, or else one that stays at the current position.
     pub(super) fn course(&self) -> Course {
         let (destination, furthest) = (self.player.moment(), self.player.furthest_moment());

@@ -75,6 +75,7 @@ async function play(root, page, picture) {
   };
   while (loading.isConnected && currentRoute() === "default") {
     if (position > picture.duration && loading.hidden) showProgress("{{page-loading}}");
+    if (hasFailed()) page.disableControls();
     await playFrame();
   }
   if (loading.isConnected) {

@@ -1,5 +1,6 @@
 // Shows Play's page around the picture, as it was recorded: the header, the story, the buttons and the timeline.
 
+export const NODE = ".st-part-body";
 export const PLAY_BUTTON = "[aria-keyshortcuts=Space]";
 /** The buttons whose labels name the selected node. */
 export const ACTION_BUTTONS = ".action-bar [aria-disabled][aria-keyshortcuts]";
@@ -10,6 +11,8 @@ export class RecordedPage {
   #next = 0;
   #playButtonChanges;
   #actionLabels;
+  /** @type {{ label: string, ariaDisabled: string | null }[] | undefined} With no node selected. A press stops the run. */
+  #defaultActions;
 
   /**
    * @param {HTMLElement} root
@@ -31,13 +34,21 @@ export class RecordedPage {
     }
   }
 
-  /** @param {number} node Counted from 0. The action buttons name it, if it exists. */
+  /** @param {number} node Counted from 0, or -1 for none. The action buttons name it. */
   showSelection(node) {
-    const buttons = this.#root.querySelectorAll(ACTION_BUTTONS);
-    this.#actionLabels[node]?.forEach((label, index) => {
+    const buttons = [...this.#root.querySelectorAll(ACTION_BUTTONS)];
+    this.#defaultActions ??= buttons.map(({ textContent, ariaDisabled }) => ({ label: textContent, ariaDisabled }));
+    const actions = this.#actionLabels[node]?.map((label) => ({ label, ariaDisabled: "false" }));
+    (actions ?? this.#defaultActions).forEach(({ label, ariaDisabled }, index) => {
       buttons[index].children[0].textContent = label;
-      buttons[index].ariaDisabled = "false";
+      buttons[index].ariaDisabled = ariaDisabled;
     });
+  }
+
+  /** Leaves only what works without the simulator: the links, and pausing the recording. */
+  disableControls() {
+    const controls = this.#root.querySelectorAll(`button:not(${PLAY_BUTTON}), input, select, [role=slider], .stage`);
+    for (const control of controls) control.toggleAttribute("inert", true);
   }
 
   /** Turns Pause into Play, or back. */

@@ -1,8 +1,7 @@
 // Collects what the user does during the opening, and repeats it in the simulator.
-import { PLAY_BUTTON } from "./page.js";
+import { NODE, PLAY_BUTTON } from "./page.js";
 
 const CONTROLS = "button, a, input, select, [role=slider], .stage";
-const NODE = ".st-part-body";
 /** These are used by pointing and dragging. */
 const SURFACES = ".stage, [role=slider]";
 /** These only open something. Any other press is about the moment on screen, so the run waits there. */
@@ -17,11 +16,14 @@ const SHORTCUT = /^(.|Arrow(Left|Right)|Page(Up|Down))$/;
 const CLICK_DELAY_MS = 100;
 /** As in src/ui/features/stage/pointer_input.rs. */
 const CLICK_SLOP_PX = 12;
+const NOTICE_MS = 8000;
 
 /**
  * @typedef {object} Press
  * @property {string} name Identifies the control. It is empty for a key.
  * @property {(control: HTMLElement) => void} repeat
+ * @property {string} [label] What a button said that it does. After an earlier press, it may do something else, such as
+ *   Restart instead of Crash.
  * @property {Element} [mark] Shows that the press is waiting.
  * @property {boolean} [opensPopup]
  * @property {boolean} [selectsNode]
@@ -50,6 +52,7 @@ export class EarlyPresses {
     this.stopListening = () => listeners.abort();
     root.addEventListener("click", (event) => this.#onClick(event));
     root.addEventListener("change", (event) => this.#onChange(event));
+    root.addEventListener("input", () => report(true));
     root.addEventListener("submit", (event) => this.#onSubmit(event));
     for (const type of /** @type {const} */ (["pointerdown", "pointermove", "pointerup", "pointercancel"])) {
       root.addEventListener(type, (event) => this.#onPointer(event));
@@ -94,10 +97,15 @@ export class EarlyPresses {
     removeOpening();
     if (focused) find(nameOf(focused))?.focus();
     if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
-    for (const { control, repeat } of presses) {
-      if (control) repeat(control);
+    const [done, skipped] = [new Set(), new Set()];
+    for (const { control, repeat, label } of presses) {
+      const isValid = control && (!label || (control.checkVisibility() && labelOf(control) === label));
+      if (isValid) repeat(control);
+      (isValid ? done : skipped).add(label);
       await new Promise(requestAnimationFrame);
     }
+    // The second half of a double click asks for nothing new.
+    reportSkipped(app, [...skipped.difference(done)].filter(Boolean));
     while (document.documentElement.hasAttribute("data-downloading")) await new Promise(requestAnimationFrame);
     for (const mark of marks) {
       if (mark.matches(".press-mark")) mark.remove();
@@ -140,12 +148,9 @@ export class EarlyPresses {
     if (button.matches(PLAY_BUTTON)) return this.#togglePlayback();
     // A second press would close the panel that the first one opens.
     if (button.matches(OPENERS) && this.#presses.some(({ mark }) => mark === button)) return;
-    const label = labelOf(button);
-    // After an earlier press, the same button may do something else, such as Restart instead of Crash. A button that
-    // has become disabled says why.
-    const repeat = (/** @type {HTMLElement} */ control) =>
-      control.isConnected && (labelOf(control) === label || control.ariaDisabled === "true") && control.click();
-    this.#add({ name: nameOf(button), repeat, mark: button, opensPopup: button.matches(POPUPS) });
+    const repeat = (/** @type {HTMLElement} */ control) => control.click();
+    const opensPopup = button.matches(POPUPS);
+    this.#add({ name: nameOf(button), label: labelOf(button), repeat, mark: button, opensPopup });
   }
 
   #togglePlayback() {
@@ -197,7 +202,7 @@ export class EarlyPresses {
     const opensPopup = isTap && !isPicking && stroke.surface.matches(".stage");
     const node = nodeAt(start);
     const selectsNode = opensPopup && Boolean(node);
-    if (node && selectsNode) this.#page.showSelection([...this.#root.querySelectorAll(NODE)].indexOf(node));
+    if (opensPopup) this.#page.showSelection([...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node));
     this.#add({ name: nameOf(stroke.surface), repeat, mark: this.#createRing(start, node), opensPopup, selectsNode });
   }
 
@@ -227,9 +232,22 @@ export class EarlyPresses {
     if (event.key === "/" && field?.offsetParent) return field.focus();
     if (event.repeat) return;
     if (event.key === " ") return this.#togglePlayback();
-    if (/\d/.test(event.key)) this.#page.showSelection(Number(event.key) - 1);
+    const node = Number(event.key) - 1;
+    if (this.#root.querySelectorAll(NODE)[node]) this.#page.showSelection(node);
     this.#addKey(event);
   }
+}
+
+/**
+ * @param {HTMLElement} app
+ * @param {string[]} labels
+ */
+function reportSkipped(app, labels) {
+  if (labels.length === 0) return;
+  const textContent = "{{page-press-skipped}}".replace("{buttons}", labels.join(", "));
+  const notice = Object.assign(document.createElement("p"), { className: "notice", role: "alert", textContent });
+  app.querySelector(".stage")?.append(notice);
+  setTimeout(() => notice.remove(), NOTICE_MS);
 }
 
 /** @param {PointerEvent} event */

@@ -22,6 +22,7 @@ use crate::ui::features::live_regions::LiveRegions;
 use crate::ui::features::overlays::Overlays;
 use crate::ui::features::overlays::open_panels::Tab;
 use crate::ui::features::playback::fast_forward::FastForwardIndicator;
+use crate::ui::features::playback::work_progress::WorkProgress;
 use crate::ui::features::run_dialogs::{LazyShortcuts, LazyStageMenus};
 use crate::ui::features::side_panel::tabs::SidePanel;
 use crate::ui::features::timeline::Scrubber;
@@ -65,8 +66,7 @@ fn build_page(route: AppRoute) -> AnyView {
 #[component]
 fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
     document().set_title(&t!("learn-tab-title", heading = t!("compare-title")));
-    let (pair, warnings) = SessionPair::new(session, request);
-    Alerts::from_context().page.update(|lines| lines.extend(warnings));
+    let pair = SessionPair::new(session, request, Alerts::from_context());
     confine_to_question(pair);
     url_sync::sync_url(pair);
     url_sync::copy_url_on_share(Overlays::from_context().share, pair);
@@ -121,6 +121,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
             </Show>
         </div>
         <DropOverlay importer=Importer::new(session, ImportTarget::PlayPage)/>
+        <WorkProgress session/>
         <LazyShortcuts is_compare_page=true/>
         <LazyStageMenus session/>
     }

@@ -20,7 +20,7 @@ pub fn confine_to_question(pair: SessionPair) {
     let is_holding = StoredValue::new(false);
     render_effect(move || {
         let (now, is_playing) = (session.now().get(), session.playing().get());
-        let Some(end) = question.get().map(Question::end) else { return };
+        let Some(end) = question.get().map(Question::end).filter(|_| !session.is_working()) else { return };
         let was_holding = std::mem::replace(&mut *is_holding.write_value(), now >= end);
         untrack(|| {
             if now < Question::START || now >= end && was_holding && is_playing {

@@ -21,7 +21,7 @@ pub fn RuleEffect(pair: SessionPair) -> impl IntoView {
     let [left, right] = pair.sides();
     let (words, generation) = (right.words(), right.generation().get_untracked());
     let (disabled, enabled) = (left.recording().scenario, right.recording().scenario);
-    let until = left.latest_time().get_untracked().min(MAX_REPLAY);
+    let until = left.link().furthest.at.min(MAX_REPLAY);
     let step = RuleStep::first_between(&words, &disabled, &enabled, until)?;
     let purpose = match step.rules[..] {
         [rule] => Some(words.name("for", rule)),

@@ -4,12 +4,14 @@ use super::rule_effect::play_past_earlier_violations;
 use crate::ui::browser::history;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::session::{Session, url_options};
+use crate::ui::widgets::alert_bar::Alerts;
 use conclave_engine::playback::SeekTarget;
 use conclave_engine::scenarios::algorithm_registry::Algorithm;
 use conclave_engine::scenarios::{FaultSchedule, Question};
 use conclave_engine::sim::{Fault, FencingMode, MILLISECOND, Micros, Simulation, Target};
 use conclave_formats::link::ShareLink;
 use conclave_formats::url::{AppRoute, Comparison, Page, ViewOptions};
+use conclave_state::open_run::OpenRun;
 use conclave_text::comparison::{ComparisonStats, Side};
 use conclave_text::messages::describe_scenario_error;
 use conclave_text::{Words, t};
@@ -39,9 +41,9 @@ pub struct SessionPair {
 }
 
 impl SessionPair {
-    /// Sets up the requested comparison in the page's session (`left`) and a new one. Also returns notices about
-    /// problems with the URL.
-    pub fn new(left: Session, request: CompareRequest) -> (SessionPair, Vec<String>) {
+    /// Sets up the requested comparison in the page's session (`left`) and a new one. Problems with the URL go
+    /// to `alerts`.
+    pub fn new(left: Session, request: CompareRequest, alerts: Alerts) -> SessionPair {
         let comparison = request.comparison;
         let [left_setup, right_setup] = comparison.setups();
         let right = Session::new(right_setup.clone(), false);
@@ -57,6 +59,7 @@ impl SessionPair {
             pair.play_question(question);
         }
         let mut notices = Vec::new();
+        pair.sides.iter().for_each(|side| side.work_in_slices(alerts));
         let at = request.view.start;
         if let Some(link) = &request.link {
             for (side, session) in pair.sides.iter().enumerate() {
@@ -84,9 +87,8 @@ impl SessionPair {
         if request.view.autoplay && !prefers_reduced_motion() {
             left.play();
         }
-        right.sync_to(left.now().get_untracked());
-        left.subscribe(move |sim, _| right.sync_to(sim.now()));
-        right.subscribe(move |sim, _| left.sync_to(sim.now()));
+        right.follow(left);
+        left.follow(right);
         // A session throttles its updates only while playing, so mirror the playing state.
         Effect::new(move |_| match (left.playing().get(), right.playing().get_untracked()) {
             (true, false) => right.set_playing(true),
@@ -95,7 +97,8 @@ impl SessionPair {
             _ => {}
         });
         Effect::new(move |_| right.set_speed(left.speed().get()));
-        (pair, notices)
+        alerts.page.write().extend(notices);
+        pair
     }
 
     /// The left and the right session.
@@ -225,6 +228,7 @@ impl SessionPair {
 
     /// Injects a fault into both runs. A side on which `fault` finds no target shows `no_target_note` instead.
     pub fn inject(&self, no_target_note: &'static str, fault: impl Fn(&dyn Simulation) -> Option<Fault>) {
+        self.sides[0].cancel_work();
         for (session, note) in self.sides.iter().zip(self.notes) {
             match session.with_sim(|sim| fault(sim).filter(|fault| has_target(sim, fault))) {
                 Some(fault) => {
@@ -255,14 +259,15 @@ impl SessionPair {
     pub fn url_fragment(&self) -> String {
         let comparison = self.comparison.get_untracked();
         let [left, right] = self.sides;
-        let at = left.now().get_untracked();
+        let at = left.with_run(OpenRun::destination_time);
         if untrack(|| self.unchanged_question())
             .is_some_and(|question| at >= question.end() || left.playing().get_untracked())
         {
             return AppRoute::new(Page::Compare(comparison, None)).to_string();
         }
-        let is_instant_complete =
-            self.sides.iter().all(|session| session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > at)));
+        let is_instant_complete = self.sides.iter().all(|session| {
+            session.is_working() || session.with_sim(|sim| sim.next_event_at().is_none_or(|next| next > at))
+        });
         let is_unmodified =
             comparison.schedule.is_some() && self.sides.iter().all(|session| session.action_count() == 0);
         let route = match ShareLink::from_pair(left.link(), right.link(), is_instant_complete) {

@@ -25,7 +25,7 @@ pub fn DefaultPage(controls: Controls, reopen: Callback<()>) -> impl IntoView {
     let signals = StageSignals::new();
     if let Some(opening) = Opening::current() {
         if is_playing {
-            session.sync_to(opening.now);
+            session.change(|run| run.sync_to(opening.now, 0));
         }
         signals.recorded_size.set(Some(opening.picture_size));
     }

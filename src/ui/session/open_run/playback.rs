@@ -94,13 +94,23 @@ impl Session {
         self.change(|run| run.advance(wall_time, frame_tenth(), pacer.as_deref_mut()));
     }
 
-    /// Moves to time `to`, to keep in step with the other side of a comparison.
-    pub fn sync_to(&self, to: Micros) {
-        // Each side subscribes to the other, so the side that is publishing its own move gets an echo of it.
-        let is_echo = self.state().run.try_borrow_mut().is_err();
-        if !is_echo {
-            self.change(|run| run.sync_to(to, frame_tenth()));
-        }
+    /// Keeps this run in step with `other`, the other side of a comparison, until the current owner ends.
+    pub fn follow(self, other: Session) {
+        let catch_up = move || {
+            // Each side follows the other, so the side that is publishing its own move gets an echo of it.
+            let is_echo = self.state().run.try_borrow_mut().is_err();
+            if !is_echo {
+                let to = other.with_run(OpenRun::destination_time);
+                self.change(|run| run.follow(to, frame_tenth()));
+            }
+        };
+        other.subscribe(move |_, _| catch_up());
+        // Long work publishes no changes until it ends.
+        render_effect(move || {
+            if other.work_progress().read().is_some() {
+                untrack(catch_up);
+            }
+        });
     }
 
     /// Lets `pacer` decide how far each frame plays, until the current owner ends or another pacer is set.

@@ -19,10 +19,20 @@ impl Session {
         self.with_run(|run| run.work_progress().is_some())
     }
 
+    /// Pauses this run and its twin as soon as both are at the same time.
+    pub fn cancel_work(self) {
+        while let Some(session) = self.with_twin().find(|session| session.is_working()) {
+            session.change(OpenRun::cancel_work);
+        }
+    }
+
     pub(super) fn follow_work(self, warnings: Vec<String>) {
         let state = self.state();
         if let Some(alerts) = state.alerts.get().filter(|_| !warnings.is_empty()) {
-            alerts.page.write().extend(warnings);
+            let mut lines = alerts.page.write();
+            lines.extend(warnings);
+            // Both sides of a comparison may warn of the same problem.
+            lines.dedup();
         }
         if self.is_working() && !state.next_slice.is_pending() {
             state.next_slice.start(0, move || self.change(OpenRun::continue_work));

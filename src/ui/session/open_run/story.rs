@@ -19,7 +19,10 @@ chunk! { controls:
     fn seek_change(sessions: Vec<Session>, is_forward: bool) -> () {
         match sessions[..] {
             [session] => session.change(|run| run.step_to_change(is_forward)),
-            _ => _ = step_now(&sessions, is_forward),
+            _ => {
+                sessions[0].cancel_work();
+                step_now(&sessions, is_forward);
+            }
         }
     }
 }

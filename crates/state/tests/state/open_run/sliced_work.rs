@@ -181,3 +181,13 @@ fn a_search_for_a_milestone_leaves_the_run_where_it_is() {
     assert_eq!((position(&run), run.latest_time()), (before, SECOND));
     assert_told(&mut run, "No matching milestone");
 }
+
+#[test]
+fn a_compared_run_follows_a_far_seek_in_slices_and_changes_course_with_it() {
+    let mut run = sliced(paused_at("bully", SECOND));
+    run.follow(HOUR, 0);
+    assert_eq!((run.now(), run.destination_time()), (SECOND, HOUR));
+    run.follow(5 * MINUTE, 0);
+    finish(&mut run);
+    assert_eq!(position(&run), position(&paused_at("bully", 5 * MINUTE)));
+}
