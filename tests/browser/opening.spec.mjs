@@ -168,22 +168,30 @@ test.describe("after the election", () => {
     await expect(play.menu).toBeHidden();
   });
 
-  test("after an early Partition, a tap on a node doesn't select it", async ({ page }) => {
+  test("after an early Partition, exactly the tapped nodes are ticked", async ({ page }) => {
     const opening = new Opening(page);
-    await openEarly(page);
+    const start = await openEarly(page);
     await opening.button("Partition").click();
-    await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
-    await expect(opening.earlyPresses).toHaveCount(2);
+    for (const index of [2, 3]) await mouse(page).tap(await centerOf(opening.nodes.nth(index)));
     await expect(opening.button("Crash N1")).toBeVisible();
+    await start();
+    await page.getByRole("button", { name: "Cut", exact: true }).click();
+    await expect(new PlayPage(page).stage.sides).toContainText("2 of 5");
   });
 
-  test("an early tap on the background deselects the node", async ({ page }) => {
-    const opening = new Opening(page);
-    await openEarly(page);
+  test("an early tap on the background deselects the node, and Ctrl+Z undoes a press", async ({ page }) => {
+    const [opening, play] = [new Opening(page), new PlayPage(page)];
+    const start = await openEarly(page);
     await mouse(page).tap(await centerOf(opening.nodes.nth(2)));
     await expect(opening.button("Crash N3")).toBeVisible();
     await opening.root.locator(".stage").click({ position: { x: 5, y: 5 } });
-    await expect(opening.button("Crash N1")).toBeVisible();
+    await opening.button("Crash N1").click();
+    await page.keyboard.press("2");
+    await opening.button("Crash N2").click();
+    await page.keyboard.press("Control+z");
+    await start();
+    await waitInPage(page, 500);
+    await expect(play.stage.crashedNodes).toHaveAccessibleName(/^N1/);
   });
 
   test("an early press that can be repeated counts each time", async ({ page }) => {

@@ -78,6 +78,7 @@ impl OpenRun {
         }
         if self.work_progress().is_some() || tenth == BETWEEN_FRAMES && to > self.now() + SECOND {
             self.seek(to);
+            self.show_unfinished_work();
         } else {
             self.sync_to(to, tenth);
         }

@@ -41,11 +41,15 @@ impl OpenRun {
     pub fn seek_bounded(&mut self, at: SeekTarget) -> bool {
         self.set_playing(false);
         self.begin_bounded_seek(at);
+        self.show_unfinished_work();
+        self.take_warnings().is_empty()
+    }
+
+    /// A page that is still opening draws its stage from where the work has got to, and the headline must agree with it.
+    pub(super) fn show_unfinished_work(&mut self) {
         if self.work_progress().is_some() {
-            // A page that is still opening draws its stage from here, and the headline must agree with it.
             self.refresh(Changes::all());
         }
-        self.take_warnings().is_empty()
     }
 
     pub(super) fn begin_bounded_seek(&mut self, at: SeekTarget) {

@@ -4,6 +4,7 @@ export const NODE = ".st-part-body";
 export const PLAY_BUTTON = "[aria-keyshortcuts=Space]";
 /** The buttons whose labels name the selected node. */
 export const ACTION_BUTTONS = ".action-bar [aria-disabled][aria-keyshortcuts]";
+const NEEDS_SIMULATOR = "a[href^='#'], input, select, [role=slider], .stage";
 
 export class RecordedPage {
   #root;
@@ -45,9 +46,17 @@ export class RecordedPage {
     });
   }
 
-  /** Leaves only what works without the simulator: the links, and pausing the recording. */
+  /** The number of the node that the action buttons name. */
+  get targetNumber() {
+    return [...this.#root.querySelectorAll(ACTION_BUTTONS)]
+      .map((it) => it.textContent)
+      .join()
+      .match(/\d/)?.[0];
+  }
+
+  /** Leaves only what works without the simulator: links to other pages, and pausing the recording. */
   disableControls() {
-    const controls = this.#root.querySelectorAll(`button:not(${PLAY_BUTTON}), input, select, [role=slider], .stage`);
+    const controls = this.#root.querySelectorAll(`button:not(${PLAY_BUTTON}), ${NEEDS_SIMULATOR}`);
     for (const control of controls) control.toggleAttribute("inert", true);
   }
 

@@ -12,6 +12,7 @@ const POPUPS = ".site-header button, [aria-haspopup]";
 const PICKER = "[aria-keyshortcuts=X]";
 /** The keys that can be shortcuts. Enter and Tab work as in any page. */
 const SHORTCUT = /^(.|Arrow(Left|Right)|Page(Up|Down))$/;
+const UNDO_KEY = /^[yz]$/i;
 /** A tap's click comes this soon after the finger has lifted. */
 const CLICK_DELAY_MS = 100;
 /** As in src/ui/features/stage/pointer_input.rs. */
@@ -26,7 +27,6 @@ const NOTICE_MS = 8000;
  *   Restart instead of Crash.
  * @property {Element} [mark] Shows that the press is waiting.
  * @property {boolean} [opensPopup]
- * @property {boolean} [selectsNode]
  */
 
 export class EarlyPresses {
@@ -38,6 +38,7 @@ export class EarlyPresses {
   /** @type {{ surface: Element, events: PointerEvent[] } | undefined} */
   #stroke;
   #releasedAt = -Infinity;
+  #hasNodeMenu = false;
 
   /**
    * @param {HTMLElement} root
@@ -128,10 +129,9 @@ export class EarlyPresses {
 
   /** A node's menu opens and closes again, because that leaves the node selected. */
   #closePopups() {
-    const hasNodeMenu = this.#presses.some(({ opensPopup, selectsNode }) => opensPopup && selectsNode);
-    const kept = this.#presses.filter(({ opensPopup, selectsNode }) => !opensPopup || selectsNode);
-    this.#setPresses(kept.map((press) => ({ ...press, opensPopup: false })));
-    if (hasNodeMenu) this.#addKey({ key: "Escape", bubbles: true });
+    this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
+    if (this.#hasNodeMenu) this.#addKey({ key: "Escape", bubbles: true });
+    this.#hasNodeMenu = false;
   }
 
   /** @param {KeyboardEventInit} key */
@@ -197,13 +197,22 @@ export class EarlyPresses {
       for (const original of stroke.events) control.dispatchEvent(new PointerEvent(original.type, original));
       control.dispatchEvent(new PointerEvent("click", event));
     };
-    const isTap = Math.hypot(event.x - start.x, event.y - start.y) <= CLICK_SLOP_PX;
-    const isPicking = this.#presses.some(({ mark }) => mark?.matches(PICKER));
-    const opensPopup = isTap && !isPicking && stroke.surface.matches(".stage");
+    const isTap = stroke.surface.matches(".stage") && Math.hypot(event.x - start.x, event.y - start.y) <= CLICK_SLOP_PX;
     const node = nodeAt(start);
-    const selectsNode = opensPopup && Boolean(node);
-    if (opensPopup) this.#page.showSelection([...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node));
-    this.#add({ name: nameOf(stroke.surface), repeat, mark: this.#createRing(start, node), opensPopup, selectsNode });
+    if (isTap) this.#prepareTap(node);
+    this.#add({ name: nameOf(stroke.surface), repeat, mark: this.#createRing(start, node) });
+  }
+
+  /** @param {Element} [node] A tap selects it, or ticks it after Partition. */
+  #prepareTap(node) {
+    const picker = this.#presses.findLastIndex(({ mark }) => mark?.matches(PICKER));
+    if (picker < 0) {
+      this.#hasNodeMenu = Boolean(node);
+      this.#page.showSelection([...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node));
+    } else if (node && picker === this.#presses.length - 1) {
+      // The simulator begins with a tick on the buttons' node, which the opening hasn't shown.
+      this.#addKey({ key: this.#page.targetNumber, bubbles: true });
+    }
   }
 
   /**
@@ -224,7 +233,7 @@ export class EarlyPresses {
   #onKey(event) {
     if (event.key === "Escape") return this.#closePopups();
     const isTyping = /** @type {Element} */ (event.target).matches("input, select, #loading *");
-    const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
+    const hasModifier = event.altKey || ((event.ctrlKey || event.metaKey) && !UNDO_KEY.test(event.key));
     if (!this.#root.isConnected || isTyping || hasModifier || !SHORTCUT.test(event.key)) return;
     event.preventDefault();
     event.stopPropagation();
