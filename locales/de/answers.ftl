@@ -28,9 +28,13 @@ answer-show-fewer = Weniger anzeigen
 answer-omitted = Die { $count } davor stehen in der Zeitleiste.
 answer-damage = Daten verloren oder beschädigt.
 answer-result-data-lost = Daten gingen verloren.
-answer-result-takeover = { $node } übernahm.
-answer-result-again = { $node } gewann erneut.
-answer-result-first = { $node } gewann.
+answer-result-failover =
+    { $node } { $result ->
+        [first] gewann
+        [kept] machte weiter
+        [again] gewann erneut
+       *[takeover] übernahm
+    }
 answer-result-survived = { $leader } machte weiter.
 answer-result-still-blocked = Schreiben blieb blockiert.
 answer-result-stall =
@@ -57,7 +61,12 @@ answer-result-write =
 
 ## Ein Fehler, den der Leader überstanden hat
 
-answer-still-leads = { $leader } führt noch
+answer-still-leads =
+    { $leader } { $past ->
+        [true] führte
+       *[false] führt
+    } noch
+answer-overtaken = { $leader } führte bei der nächsten Aktion oder beim nächsten Failover noch
 answer-carries-on =
     { $leader } { $past ->
         [true] machte
@@ -73,17 +82,13 @@ answer-still-blocked =
         [true] war
        *[false] ist
     } weiterhin blockiert
-answer-during-failover = Ein Failover lief bereits
+answer-during-failover = Bei der Aktion war die Führung noch nicht entschieden.
 answer-group =
     { $is_enough ->
         [true] Eine Mehrheit war noch verbunden
        *[false] Keine Mehrheit war verbunden
     }
-answer-group-size =
-    Die größte Gruppe hatte { $has } von { $total } { $elects ->
-        [true] Stimmen, und ein Leader braucht { $needs }.
-       *[false] Akzeptoren, und für eine Entscheidung braucht es { $needs }.
-    }
+answer-group-size = Die größte Gruppe hatte { $has } von { $total } Akzeptoren, und für eine Entscheidung braucht es { $needs }.
 answer-voters =
     Stimmberechtigt { $past ->
         [true] waren danach
@@ -204,10 +209,24 @@ answer-next-in-line =
 answer-rejoined = Wieder dabei: { $nodes }
 answer-rejoined-and-discarded = Rückkehr von { $nodes }: { $values } verworfen
 answer-not-back-yet =
-    { $nodes } { $count ->
-        [one] ist
-       *[other] sind
+    { $nodes } { $past ->
+        [true] { $count ->
+            [one] war
+           *[other] waren
+        }
+       *[false] { $count ->
+            [one] ist
+           *[other] sind
+        }
     } noch nicht wieder dabei
+answer-interrupted = Der nächste Fehler kam vor der Rückkehr von { $nodes }
+answer-came-back =
+    { $node } kam zurück und { $again ->
+        [true] gewann erneut
+       *[false] übernahm
+    }
+answer-won = { $node } gewann { $after }
+answer-follows-lower-id = { $node } hat eine höhere ID als { $leader }, startet aber keine Wahl, solange Heartbeats ankommen.
 answer-stepped-down = { $node } trat { $after } zurück
 answer-stepped-down-too-late = { $node } trat erst zurück, als sein Schreibzugriff schon lief
 answer-found-leader =
@@ -333,6 +352,8 @@ answer-stored =
         [true] Gespeichert nur auf { $nodes }
        *[false] Gespeichert auf { $nodes }
     }
+answer-adopted = { $node } schlug stattdessen { $value } vor
+answer-promise-reported = Ein Promise meldete diesen Wert als akzeptiert, er konnte also schon gewählt sein.
 answer-stored-by-all = Auf allen { $count } Knoten gespeichert
 answer-needs-majority = Ein Commit braucht Kopien auf { $needs } der { $total } stimmberechtigten Knoten.
 answer-needs-isr = Mit acks=all braucht es eine Kopie auf jedem Replikat, das { $leader } zur ISR zählt: { $nodes }.
@@ -378,6 +399,8 @@ answer-batch-part =
 
 ## Ein Lesevorgang
 
+answer-watermark-stalled = Die High Watermark konnte nicht vorrücken
+answer-short-isr = Bei einer ISR von { $count } und min.insync.replicas = { $minimum } sehen Consumer keine neuen Records.
 answer-read-waits = Die Leseanfrage wartet auf { $node }
 answer-read-failed = { $node } beantwortete die Leseanfrage nie
 answer-read-refused = { $node } lehnte die Leseanfrage ab

@@ -102,6 +102,7 @@ compare-cause-one-without-tokens = Bei { $name } tragen die Schreibzugriffe kein
 compare-cause-one-stale-leader = Kein Store prüft Fencing-Tokens. Bisher hat nur bei { $name } ein alter Leader Schaden angerichtet.
 compare-cause-fenced = Die Token-Prüfung schützt den Store in beiden Läufen.
 compare-cause-fencing-differs = Nur bei { $name } prüft der Store Fencing-Tokens. Den Unterschied macht die Prüfung, nicht der Algorithmus.
+compare-cause-one-fenced-safe = Bei { $name } wies die Token-Prüfung einen Schreibzugriff ab. Bei { $other } wurde auch ohne sie kein Platz doppelt verkauft.
 compare-cause-one-fenced = Bei { $name } schützt die Token-Prüfung den Store. Bei { $other } musste sie noch nichts abweisen.
 compare-cause-fence-unused = Nur bei { $name } prüft der Store Fencing-Tokens, musste aber noch nichts abweisen.
 compare-cause-new-tokens = Bei { $name } vergibt der Store die Tokens. Ein abgewiesener Leader bekommt ein neues, also blockieren sich die Leader gegenseitig und das Split Brain bleibt.

@@ -131,7 +131,11 @@ failover-problem-rival =
        *[false] Die Leader { $leader } und { $rival } waren getrennt, bis eine Nachricht durchkam.
     }
 failover-problem-former-rival = { $rival } führte nicht mehr, aber seine alten Nachrichten erreichten { $leader } noch.
-failover-problem-handover = Nichts fiel aus: Es war eine geplante Übergabe.
+failover-problem-handover =
+    { $has_successor ->
+        [true] Es war eine geplante Übergabe.
+       *[false] { $leader } hatte keinen Nachfolger für eine Übergabe.
+    }
 failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung von { $leader }.
 failover-problem-forced = { $leader } lief noch, aber das löste eine Wahl aus.
 failover-problem-joined = { $leader } lief noch, aber { $node } wollte gleich nach dem Start führen.
@@ -389,6 +393,7 @@ failover-obstacle-backoff =
     }
 failover-obstacle-lock-delay = der Dienst vergibt während des Lock-Delays von { $delay } keine Lease
 failover-obstacle-failsafe = der Failsafe-Modus lässt { $node } weiterlaufen, solange ihm alle Mitglieder antworten
+failover-obstacle-deferred = die Antwort auf die Failsafe-Prüfung von { $leader } schließt { $nodes } für eine weitere ttl von der Wahl aus
 failover-obstacle-offline =
     die Partition { $past ->
         [true] musste
@@ -570,9 +575,10 @@ failover-messages-to-crashed =
     }
 failover-messages-uncounted = Heartbeats und Bestätigungen zählen nicht mit.
 failover-cost-writes =
-    { $is_total ->
-        [true] Insgesamt { $time } lang war kein Commit möglich.
-       *[false] { $time } lang war kein Commit möglich.
+    { $outages ->
+        [earlier] Mit dem vorangegangenen Ausfall war { $time } lang kein Commit möglich.
+        [several] Insgesamt { $time } lang war kein Commit möglich.
+       *[one] { $time } lang war kein Commit möglich.
     }
 failover-cost-writes-continue = Als der Leader verloren ging, waren Commits noch blockiert.
 failover-cost-stalled = Commits sind weiterhin blockiert.
@@ -644,6 +650,7 @@ failover-phase =
         [service] Warten auf den Dienst
         [tick] Prüfen und Löschen
         [poll] Bis zur nächsten Abfrage
+        [failsafe] Warten nach der Failsafe-Prüfung
         [blocked] Übernahme blockiert
         [failed_attempt] Fehlversuch
         [retries] Fehlversuche und Wartezeit

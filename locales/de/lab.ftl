@@ -26,6 +26,8 @@ lab-metric-two-leaders = Läufe mit zwei Leadern
 lab-metric-two-leaders-hint = Läufe, in denen sich zwei laufende Knoten gleichzeitig für den Leader hielten.
 lab-metric-leaders = Gewählte Leader
 lab-metric-leaders-hint = Wie oft ein Knoten Leader wurde.
+lab-metric-elections = Wahlen
+lab-metric-elections-hint = Anzahl der Wahlen, auch wenn der Leader erneut gewann.
 lab-metric-accepted = Vom Store angenommen
 lab-metric-accepted-hint = Schreibzugriffe, die der Store angenommen hat.
 lab-metric-fenced = Durch Fencing abgelehnt
@@ -217,7 +219,7 @@ lab-column-false-elections = Unnötige Wahlen pro Stunde
 # Marks the timeout that lab-answer-timeout names.
 lab-plot-recommended = empfohlen
 lab-cluster-timeouts-about = Dieses Diagramm verwendet Einstellungen und Netzwerk deines Laufs ({ $algorithm }, Clustergröße { $nodes }). Ein kurzer Timeout kann einen abgestürzten Leader schneller ersetzen, ersetzt aber auch öfter einen intakten.
-lab-cluster-timeouts-note = Als unnötige Wahl zählt jeder neue Leader in einem Lauf, in dem kein Knoten abstürzt. Das sind die Fehlalarme aus dem Timeout-Menü, pro Stunde statt pro Minute. Zab bemerkt einen Absturz an den geschlossenen Verbindungen des Leaders, sein Failover hängt also nicht vom Timeout ab.
+lab-cluster-timeouts-note = Als unnötig zählt jede Wahl in einem Lauf, in dem kein Knoten abstürzt, auch wenn der Leader sie erneut gewinnt. Das sind die Fehlalarme aus dem Timeout-Menü, pro Stunde statt pro Minute. Zab bemerkt einen Absturz an den geschlossenen Verbindungen des Leaders, sein Failover hängt also nicht vom Timeout ab.
 lab-timeouts-title = Was jeder Timeout kostet
 lab-limit-label = Dein Limit für unnötige Wahlen pro Stunde
 lab-plot-time = Zeit

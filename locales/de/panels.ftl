@@ -664,9 +664,9 @@ timeout-costs-failover = Typischer Failover
 timeout-costs-false-alarms = Fehlalarme pro Minute
 timeout-costs-no-failover = Kein neuer Leader
 timeout-costs-no-leader = Kein Leader
-timeout-costs-measuring = Ein Fehlalarm ersetzt einen intakten Leader. Messung läuft…
+timeout-costs-measuring = Ein Fehlalarm ist eine Wahl trotz intaktem Leader. Messung läuft…
 timeout-costs-basis =
-    Ein Fehlalarm ersetzt einen intakten Leader. Aus je { $runs ->
+    Ein Fehlalarm ist eine Wahl trotz intaktem Leader. Aus je { $runs ->
         [one] einem Lauf
        *[other] { $runs } Läufen
     } mit und ohne Absturz.

@@ -207,7 +207,7 @@ zookeeper-report-service_lost = { $at } hat keinen Ensemble-Leader und bedient k
 zookeeper-report-entered = { $at } reiht sich mit Znode { $n0 } in die Warteschlange ein.
 zookeeper-report-found_own = { $at } findet seinen Znode. Die create-Anfrage war erfolgreich, nur die Antwort ging verloren.
 zookeeper-report-watch_fired = Der Watch von { $at } löst aus, weil Znode { $n0 } gelöscht wurde.
-zookeeper-report-leads = { $at } wird Leader mit Token { $n0 }.
+zookeeper-report-leads = { $at } hält den ersten Znode, dessen zxid { $n0 } sein Fencing-Token ist.
 zookeeper-report-leads_no_more = { $at } ist nicht mehr Leader.
 zookeeper-report-resigned = { $at } hat die Warteschlange verlassen.
 

@@ -30,9 +30,13 @@ answer-show-fewer = Show fewer
 answer-omitted = The timeline shows the { $count } before these.
 answer-damage = Data lost or corrupted.
 answer-result-data-lost = Data was lost.
-answer-result-takeover = { $node } took over.
-answer-result-again = { $node } won again.
-answer-result-first = { $node } won.
+answer-result-failover =
+    { $node } { $result ->
+        [first] won
+        [kept] carried on
+        [again] won again
+       *[takeover] took over
+    }
 answer-result-survived = { $leader } carried on.
 answer-result-still-blocked = Writes stayed blocked.
 answer-result-stall =
@@ -59,7 +63,12 @@ answer-result-write =
 
 ## A fault that the leader survived
 
-answer-still-leads = { $leader } still leads
+answer-still-leads =
+    { $leader } still { $past ->
+        [true] led
+       *[false] leads
+    }
+answer-overtaken = { $leader } still led when the next action or failover came
 answer-carries-on =
     { $leader } { $past ->
         [true] carried
@@ -75,17 +84,13 @@ answer-still-blocked =
         [true] were
        *[false] are
     } still blocked
-answer-during-failover = A failover was already under way
+answer-during-failover = The action came while the leadership was undecided.
 answer-group =
     { $is_enough ->
         [true] A majority was still connected
        *[false] No majority was connected
     }
-answer-group-size =
-    The largest group had { $has } of { $total } { $elects ->
-        [true] voters, and a leader needs { $needs }.
-       *[false] acceptors, and choosing a value takes { $needs }.
-    }
+answer-group-size = The largest group had { $has } of { $total } acceptors, and choosing a value takes { $needs }.
 answer-voters =
     The voters { $past ->
         [true] were then
@@ -207,10 +212,21 @@ answer-next-in-line =
 answer-rejoined = { $nodes } rejoined
 answer-rejoined-and-discarded = { $nodes } rejoined and discarded { $values }
 answer-not-back-yet =
-    { $nodes } { $count ->
-        [one] hasn't
-       *[other] haven't
+    { $nodes } { $past ->
+        [true] hadn't
+       *[false] { $count ->
+            [one] hasn't
+           *[other] haven't
+        }
     } rejoined yet
+answer-interrupted = The next fault came before { $nodes } had rejoined
+answer-came-back =
+    { $node } came back and { $again ->
+        [true] won again
+       *[false] took over
+    }
+answer-won = { $node } won { $after }
+answer-follows-lower-id = { $node } has a higher ID than { $leader }, but starts no election as long as heartbeats arrive.
 answer-stepped-down = { $node } stepped down { $after }
 answer-stepped-down-too-late = { $node } stepped down too late to stop its write
 answer-found-leader =
@@ -339,6 +355,8 @@ answer-stored =
         [true] Only { $nodes } stored it
        *[false] { $nodes } stored it
     }
+answer-adopted = { $node } proposed { $value } instead
+answer-promise-reported = A promise reported that value as accepted, so it might already have been chosen.
 answer-stored-by-all = All { $count } nodes stored it
 answer-needs-majority = To commit, it needs copies on { $needs } of the { $total } voters.
 answer-needs-isr = With acks=all, it needs a copy on every replica that { $leader } counts as in sync: { $nodes }.
@@ -384,6 +402,8 @@ answer-batch-part =
 
 ## A read
 
+answer-watermark-stalled = The high watermark couldn't advance
+answer-short-isr = With an ISR of { $count } and min.insync.replicas at { $minimum }, consumers see no new record.
 answer-read-waits = The read is waiting for { $node }
 answer-read-failed = { $node } never answered the read
 answer-read-refused = { $node } refused the read

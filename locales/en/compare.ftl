@@ -102,6 +102,7 @@ compare-cause-one-without-tokens = In { $name }, the writes carry no fencing tok
 compare-cause-one-stale-leader = Neither store checks fencing tokens. So far, only the old leader in { $name } has done damage.
 compare-cause-fenced = The token check protects the store in both runs.
 compare-cause-fencing-differs = Only the store in { $name } checks fencing tokens. The check makes the difference, not the algorithm.
+compare-cause-one-fenced-safe = The token check rejected a write in { $name }. In { $other }, no seat was sold twice even without it.
 compare-cause-one-fenced = The token check protects the store in { $name }. In { $other }, it hasn't had to reject a write.
 compare-cause-fence-unused = Only the store in { $name } checks fencing tokens, but it hasn't had to reject a write.
 compare-cause-new-tokens = In { $name }, the store issues the tokens. A rejected leader gets a new one, so the rival leaders block each other and the split brain goes on.

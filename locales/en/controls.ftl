@@ -237,4 +237,4 @@ timeout-skipped =
         [one] One of your actions has
        *[other] { $count } of your actions have
     } no counterpart in this replay. Go back for the original run.
-timeout-before = Before this change, { $outcome }.
+timeout-before = Before this change: { $outcome }.

@@ -131,7 +131,11 @@ failover-problem-rival =
        *[false] { $leader } and { $rival } both led until one heard from the other.
     }
 failover-problem-former-rival = { $rival } had stopped leading, but its old messages still reached { $leader }.
-failover-problem-handover = Nothing failed: this was a planned handover.
+failover-problem-handover =
+    { $has_successor ->
+        [true] This was a planned handover.
+       *[false] { $leader } had no successor to hand over to.
+    }
 failover-problem-reconfigured = The new membership interrupted { $leader }'s leadership.
 failover-problem-forced = { $leader } was still running, but that started an election.
 failover-problem-joined = { $leader } was still running, but { $node } sought the leadership as soon as it started.
@@ -389,6 +393,7 @@ failover-obstacle-backoff =
     }
 failover-obstacle-lock-delay = the service grants no lease during the lock delay of { $delay }
 failover-obstacle-failsafe = failsafe mode keeps { $node } running while every member answers it
+failover-obstacle-deferred = { $nodes } answered { $leader }'s failsafe check, which rules out competing for one more ttl
 failover-obstacle-offline =
     the partition { $past ->
         [true] had
@@ -570,9 +575,10 @@ failover-messages-to-crashed =
     }
 failover-messages-uncounted = Heartbeats and acknowledgments aren't counted.
 failover-cost-writes =
-    { $is_total ->
-        [true] No write could commit for { $time } in total.
-       *[false] No write could commit for { $time }.
+    { $outages ->
+        [earlier] No write could commit for { $time }, counting the outage just before.
+        [several] No write could commit for { $time } in total.
+       *[one] No write could commit for { $time }.
     }
 failover-cost-writes-continue = Writes were still blocked when the leader was lost.
 failover-cost-stalled = Writes have not resumed.
@@ -645,6 +651,7 @@ failover-phase =
         [tick] Check and deletion
         [poll] Until its next check
         [blocked] Takeover blocked
+        [failsafe] Waiting out the failsafe check
         [failed_attempt] Failed attempt
         [retries] Failed attempts and waits
         [retry] Waiting to retry

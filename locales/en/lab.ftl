@@ -26,6 +26,8 @@ lab-metric-two-leaders = Runs with two leaders
 lab-metric-two-leaders-hint = Runs in which two live nodes considered themselves leader at the same time.
 lab-metric-leaders = Leaders elected
 lab-metric-leaders-hint = Number of times a node became leader.
+lab-metric-elections = Elections
+lab-metric-elections-hint = Number of elections, even if the leader won again.
 lab-metric-accepted = Accepted store writes
 lab-metric-accepted-hint = Writes that the store accepted.
 lab-metric-fenced = Fenced writes
@@ -214,7 +216,7 @@ lab-column-false-elections = Spurious elections per hour
 # Marks the timeout that lab-answer-timeout names.
 lab-plot-recommended = recommended
 lab-cluster-timeouts-about = This chart uses your run's settings and network ({ $algorithm }, cluster size { $nodes }). A short timeout can replace a crashed leader sooner, but it also replaces healthy leaders more often.
-lab-cluster-timeouts-note = A spurious election is counted whenever a node becomes leader in a run in which no node crashes. These are the false alarms of the Timeout menu, per hour instead of per minute. Zab notices a crash when the leader's connections close, so its failover time doesn't depend on the timeout.
+lab-cluster-timeouts-note = Every election in a run in which no node crashes counts as spurious, even if the leader wins it again. These are the false alarms of the Timeout menu, per hour instead of per minute. Zab notices a crash when the leader's connections close, so its failover time doesn't depend on the timeout.
 lab-timeouts-title = What each timeout costs
 lab-limit-label = Your limit on spurious elections per hour
 lab-plot-time = time

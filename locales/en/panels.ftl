@@ -677,9 +677,9 @@ timeout-costs-failover = Typical failover
 timeout-costs-false-alarms = False alarms per minute
 timeout-costs-no-failover = No new leader
 timeout-costs-no-leader = No stable leader
-timeout-costs-measuring = A false alarm replaces a healthy leader. Measuring…
+timeout-costs-measuring = A false alarm is an election despite a healthy leader. Measuring…
 timeout-costs-basis =
-    A false alarm replaces a healthy leader. Based on { $runs ->
+    A false alarm is an election despite a healthy leader. Based on { $runs ->
         [one] one run
        *[other] { $runs } runs
     } with a crash and { $runs } without.

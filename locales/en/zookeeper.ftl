@@ -207,7 +207,7 @@ zookeeper-report-service_lost = { $at } stops serving clients because it is not 
 zookeeper-report-entered = { $at } joins the queue with znode { $n0 }.
 zookeeper-report-found_own = { $at } finds its znode. The create request succeeded, and only the reply was lost.
 zookeeper-report-watch_fired = { $at }'s watch fires because znode { $n0 } was deleted.
-zookeeper-report-leads = { $at } becomes leader with token { $n0 }.
+zookeeper-report-leads = { $at } holds the first znode, whose zxid { $n0 } is its fencing token.
 zookeeper-report-leads_no_more = { $at } is no longer the leader.
 zookeeper-report-resigned = { $at } has left the queue.
 

@@ -30,7 +30,7 @@ pub fn advance_to_next_write(player: &mut Player, leader: ProcessId) -> bool {
 
 /// Whether the paused `node` holds a write that repeats its successor's work, and would corrupt the store or be rejected
 /// if the node resumed now.
-pub(crate) fn holds_stale_write(sim: &dyn Simulation, node: ProcessId) -> bool {
+pub fn holds_stale_write(sim: &dyn Simulation, node: ProcessId) -> bool {
     let Some(write) = sim.node(node).work().next_write() else { return false };
     let mut store = sim.store().clone();
     store.receive(sim.now(), node, write);

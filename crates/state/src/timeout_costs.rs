@@ -7,8 +7,8 @@ use conclave_engine::lab::{
 use conclave_engine::scenarios::{Condition, Entry, InitialState, Scenario, Trigger};
 use conclave_engine::sim::{Fault, MINUTE, Micros, PauseConfig, SECOND, SettingScope, Settings, Simulation, Target};
 
-/// What the two cases of `trial_cases` measure. False alarms count new leaders, because not every algorithm has terms.
-pub const METRICS: [Metric; 2] = [Metric::NewLeader, Metric::Leaders];
+/// What the two cases of `trial_cases` measure.
+pub const METRICS: [Metric; 2] = [Metric::NewLeader, Metric::Elections];
 
 const MAX_RUNS: usize = 50;
 /// The simulation steps in one call of `CostBatch::advance`.
@@ -69,7 +69,7 @@ pub struct TimeoutCosts {
     pub runs: usize,
     /// The median time from the leader's crash to a new leader. `None` if most runs don't elect one.
     pub failover: Option<Micros>,
-    /// The mean rate of new leaders while nothing fails. `None` if most runs never have a leader that a quorum follows.
+    /// The mean rate of elections while nothing fails. `None` if most runs never have a leader that a quorum follows.
     pub false_alarms_per_minute: Option<f64>,
 }
 

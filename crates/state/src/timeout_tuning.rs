@@ -8,13 +8,17 @@ use conclave_engine::sim::{
     Fault, MessageSelector, Micros, NetworkConfig, ProcessId, SettingScope, Simulation, Target, Value,
 };
 use conclave_formats::document::Source;
+use conclave_learn::stale_write::holds_stale_write;
 
 /// The slider's stops, in percent of the preset's timeout.
 const SCALES: [u64; 9] = [25, 35, 50, 70, 100, 140, 200, 300, 400];
-/// A replay waits at most this many timeouts for a leader before it injects the next fault.
+/// A replay waits at most this many timeouts for the right moment to inject the next fault.
 const MAX_WAIT_TIMEOUTS: u64 = 30;
 /// Bounds the work of each such wait.
 const MAX_WAIT_STEPS: u64 = 50_000;
+/// The moments in a node's work that a fault can be aimed at.
+const AIMS: [fn(&dyn Simulation, ProcessId) -> bool; 2] =
+    [|sim, node| sim.node(node).work().is_about_to_write(), holds_stale_write];
 
 /// A failure detection timeout, and the settings that give it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -83,7 +87,8 @@ pub struct Replay {
 /// Plays the user's faults again under `timeout` and a packet `loss` in parts per million. `None` if that is invalid.
 ///
 /// Another timeout elects other leaders at other times. So a fault that struck a settled cluster waits for one, and a
-/// fault that struck the leader strikes whichever node leads then. The waits of the run's `source` move with their events.
+/// fault that struck the leader strikes whichever node leads then. One that struck just before a write, or released
+/// a stale one, waits for such a moment. The waits of the run's `source` move with their events.
 pub fn replay(original: &Recording, source: Option<&Source>, timeout: &Timeout, loss: u32) -> Option<Replay> {
     let mut variant = Recording::new(timeout.apply(&original.scenario));
     variant.scenario.network.loss = loss;
@@ -104,6 +109,12 @@ pub fn replay(original: &Recording, source: Option<&Source>, timeout: &Timeout, 
         {
             let position = stand_ins.iter().position(|&node| node == new)?;
             stand_ins.swap(before.sim().topology().slot(old), position);
+        }
+        if let Some(node @ ProcessId::Node(_)) = action.fault.target().and_then(|target| before.sim().resolve(target)) {
+            let stand_in = stand_ins[before.sim().topology().slot(node)];
+            for is_aimed_at in AIMS.iter().filter(|is_aimed_at| is_aimed_at(before.sim(), node)) {
+                wait_until(&mut after, timeout, &|sim| is_aimed_at(sim, stand_in));
+            }
         }
         let failovers = before.sim().accounts().failovers().len();
         before.apply_action(action.fault.clone());
@@ -127,12 +138,17 @@ fn settled_leader(sim: &dyn Simulation) -> Option<ProcessId> {
     sim.accounts().latest_failover().filter(|failover| failover.ended.is_some())?.winner()
 }
 
+fn wait_until(player: &mut Player, timeout: &Timeout, condition: &dyn Fn(&dyn Simulation) -> bool) {
+    let last_step = player.sim().step_count() + MAX_WAIT_STEPS;
+    if !condition(player.sim()) {
+        player
+            .advance_until(MAX_WAIT_TIMEOUTS * timeout.range.1, &|sim| condition(sim) || sim.step_count() > last_step);
+    }
+}
+
 fn wait_for_leader(player: &mut Player, timeout: &Timeout) -> Option<ProcessId> {
     if settled_leader(player.sim()).is_none() {
-        let last_step = player.sim().step_count() + MAX_WAIT_STEPS;
-        player.advance_until(MAX_WAIT_TIMEOUTS * timeout.range.1, &|sim| {
-            settled_leader(sim).is_some() || sim.step_count() > last_step
-        });
+        wait_until(player, timeout, &|sim| settled_leader(sim).is_some());
         // The other followers have yet to hear of the leader.
         player.advance_until(timeout.range.0 / 2, &|sim| sim.accounts().challenger().is_some());
     }

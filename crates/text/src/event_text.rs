@@ -2,6 +2,7 @@
 
 use crate::action_text::{describe_action, describe_refusal};
 use crate::client_reads::read_value;
+use crate::failover::service_kind;
 use crate::formatting::format_number;
 use crate::lookup::{Words, fallback_name, sentence_case};
 use crate::message_kinds::{message_kind, with_article};
@@ -11,6 +12,7 @@ use crate::store_writes::{display_number, item_name};
 use crate::t;
 use crate::user_text::printable;
 use conclave_engine::sim::cluster::term_and_role::{Role, RoleState};
+use conclave_engine::sim::journal::{Detection, Mark, Means};
 use conclave_engine::sim::network::message::{ABSENT, MessageKind};
 use conclave_engine::sim::{
     Event, EventId, EventKind, Fault, LossReason, MessageRef, Micros, Note, ProcessId, Reason, Response, ShortText,
@@ -174,6 +176,13 @@ fn is_routine(sim: &dyn Simulation, message: &MessageRef) -> bool {
 fn describe_timer(words: &Words, sim: &dyn Simulation, event: &Event, timer: u8) -> (Topic, bool, String) {
     let process = event.process;
     let id = sim.timer_names().get(usize::from(timer)).copied().unwrap_or("timer");
+    let failover = sim.accounts().failover_during(Mark { at: event.at, event: event.id });
+    let is_expiry = |it: Detection| it.mark.event == event.id && matches!(it.means, Means::Expired(_));
+    let expired = failover.filter(|it| it.detection.is_some_and(is_expiry)).and_then(|it| it.previous);
+    // The other services report an expiry themselves.
+    if let Some(leader) = expired.filter(|_| service_kind(sim) == "partition") {
+        return (Topic::Leadership, false, t!("failover-means-expired", service = "partition", leader));
+    }
     let has_quorum = event.reason.is_some_and(|reason| reason.0 == "quorum_heard");
     let routine = has_quorum || sim.routine_timers().contains(&id);
     let value = |key: &str| match key {

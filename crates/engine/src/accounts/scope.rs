@@ -44,6 +44,12 @@ impl<'a> Accounts<'a> {
         later.iter().map(AsRef::as_ref).find(|it| !it.is_stall)
     }
 
+    /// The failover that was open in the step at `mark`, or ended in it.
+    pub fn failover_during(self, mark: Mark) -> Option<&'a Failover> {
+        let earlier = &self.failovers[..self.failovers.partition_point(|other| other.began <= mark)];
+        earlier.last().map(AsRef::as_ref).filter(|it| it.ended.is_none_or(|ended| ended >= mark))
+    }
+
     /// The scope of a failover includes the stall that its winner begins with.
     pub fn failover_scope(self, failover: &Failover) -> Scope {
         let period = self.stall_after(failover).map_or(failover.period(), WriteStall::period);

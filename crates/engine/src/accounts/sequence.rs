@@ -24,14 +24,6 @@ impl Entry<'_> {
         }
     }
 
-    fn ended(&self) -> Option<Mark> {
-        match self {
-            Entry::Failover(failover) => failover.ended,
-            Entry::Stall(stall) => stall.end.as_ref().map(|end| end.mark),
-            Entry::Action(account) => Some(account.began),
-        }
-    }
-
     /// The actions that its rows name.
     pub fn actions(&self) -> Faults {
         let parts: Vec<&Faults> = match self {
@@ -56,7 +48,7 @@ impl Entry<'_> {
 
 impl<'a> Accounts<'a> {
     /// Every account except that of an uneventful first election without faults. The last one answers the latest action, unless a
-    /// failover or a stall has become the news since.
+    /// failover or a stall has begun since.
     ///
     /// An action belongs to a failover or a stall that names it, unless another fault or repair came between the two.
     pub fn entries(self) -> Vec<Entry<'a>> {
@@ -85,8 +77,7 @@ impl<'a> Accounts<'a> {
                 let end = outages.partition_point(|it| next_change.is_none_or(|next| it.began() < next));
                 for (outage, latest) in outages.iter().zip(&mut latest).take(end).skip(first) {
                     let named = outage.actions();
-                    let is_outlasted = outage.ended().is_some_and(|end| end >= last) || outage.began().at == last.at;
-                    if named.intersects(&own) || is_outlasted {
+                    if named.intersects(&own) || outage.began().at == last.at {
                         *latest = last.max(*latest);
                     }
                     own = own.without(&named);
@@ -106,8 +97,11 @@ impl<'a> Accounts<'a> {
                 break;
             }
         }
-        let is_told = |(latest, outage): &(Mark, Entry)| match outage {
-            Entry::Failover(failover) => failover.is_eventful() || *latest > failover.began,
+        let first_fault = self.actions().iter().find(|it| it.is_fault_or_repair()).map(|it| it.began);
+        let is_told = |(_, outage): &(Mark, Entry)| match outage {
+            Entry::Failover(it) => {
+                it.is_eventful() || first_fault.is_some_and(|at| it.ended.is_none_or(|end| at <= end))
+            }
             _ => true,
         };
         entries.extend(latest.into_iter().zip(outages).filter(is_told).map(|(mark, outage)| ((mark, true), outage)));

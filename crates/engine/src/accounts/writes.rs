@@ -4,8 +4,8 @@ use super::Accounts;
 use crate::sim::facts::{Standing, Step};
 use crate::sim::journal::Mark;
 use crate::sim::{
-    CommitRule, EventKind, Log, LogKind, NodeSet, ProcessId, Reason, RequestId, RequestOutcome, Response, ShortText,
-    Simulation, Term,
+    CommitRule, EventKind, Log, LogKind, NodeSet, Note, ProcessId, Reason, RequestId, RequestOutcome, Response,
+    ShortText, Simulation, Term,
 };
 use std::sync::Arc;
 
@@ -101,6 +101,8 @@ pub struct WriteTrail {
     pub rule: Option<CommitRule>,
     /// The size of a majority, and the number of voters, by that leader's membership.
     pub quorum: (usize, usize),
+    /// When the receiver proposed another value instead, which a Paxos promise had reported.
+    pub adopted: Option<(Mark, ShortText)>,
     /// In the order in which the nodes stored it.
     pub copies: Vec<StoredCopy>,
     /// When a node first knew that it is committed.
@@ -158,6 +160,7 @@ impl WriteTrail {
             term: receiver.term(),
             rule: None,
             quorum: (members.quorum(), members.voters.len()),
+            adopted: None,
             copies: Vec::new(),
             committed: None,
             reply: None,
@@ -219,6 +222,11 @@ impl WriteTrail {
         let mark = Mark::now(sim);
         if self.reply.is_none() {
             self.rule = self.leader.and_then(rule_of).or(self.rule);
+            for note in step.notes.iter().filter(|_| step.process == Some(self.receiver) && !sim.elects_leader()) {
+                if let &Note::Adopted { value, .. } = note {
+                    self.adopted = Some((mark, ShortText::from_u64(value))).filter(|it| it.1 != self.value);
+                }
+            }
             if request.outcome != RequestOutcome::Pending {
                 self.reply = Some(Reply { mark, reason: reason_for(sim, self.request), holders: self.holders() });
             }

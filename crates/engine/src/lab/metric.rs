@@ -40,6 +40,8 @@ pub enum Metric {
     HadTwoLeaders,
     /// Number of times that a node became leader.
     Leaders,
+    /// Number of elections. Unlike `Leaders`, it includes those of Bully and Ring in which the leader keeps its role.
+    Elections,
     /// Number of writes by leaders that the shared store accepted.
     AcceptedWrites,
     /// Number of writes by leaders that the shared store rejected because of their fencing token.
@@ -65,7 +67,7 @@ pub enum Metric {
 }
 
 impl Metric {
-    pub const ALL: [Metric; 23] = [
+    pub const ALL: [Metric; 24] = [
         Metric::Detected,
         Metric::NewLeader,
         Metric::QuorumFollows,
@@ -78,6 +80,7 @@ impl Metric {
         Metric::TwoLeaders,
         Metric::HadTwoLeaders,
         Metric::Leaders,
+        Metric::Elections,
         Metric::AcceptedWrites,
         Metric::RejectedWrites,
         Metric::CorruptedWrites,
@@ -106,6 +109,7 @@ impl Metric {
             Metric::TwoLeaders => "two_leaders",
             Metric::HadTwoLeaders => "two_led",
             Metric::Leaders => "leaders",
+            Metric::Elections => "elections",
             Metric::AcceptedWrites => "accepted_writes",
             Metric::RejectedWrites => "refused_writes",
             Metric::CorruptedWrites => "corrupted_writes",

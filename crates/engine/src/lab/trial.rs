@@ -28,6 +28,10 @@ pub struct TrialResult {
     pub unavailable: Micros,
     pub two_leaders: Micros,
     pub leaders: u64,
+    /// The elections in which no node became leader, where the highest ID wins.
+    pub reelections: u64,
+    /// While such an election may be going on, the number of tenures before it.
+    tenures_before_election: Option<usize>,
     pub accepted: u64,
     pub rejected: u64,
     pub corrupted: u64,
@@ -58,6 +62,7 @@ impl TrialResult {
             Metric::TwoLeaders => self.two_leaders,
             Metric::HadTwoLeaders => u64::from(self.two_leaders > 0),
             Metric::Leaders => self.leaders,
+            Metric::Elections => self.leaders + self.reelections,
             Metric::AcceptedWrites => self.accepted,
             Metric::RejectedWrites => self.rejected,
             Metric::CorruptedWrites => self.corrupted,
@@ -213,6 +218,15 @@ impl TrialResult {
         let elapsed = sim.now() - baseline.at;
         let has_new_leader = sim.facts().tenures().len() > baseline.tenures;
         let is_candidate = |node: Node| node.is_up() && node.role() == Role::Candidate;
+        if sim.elects_highest_id() {
+            let tenures = sim.facts().tenures().len();
+            if sim.nodes().any(is_candidate) {
+                self.reelections += u64::from(self.tenures_before_election.is_none());
+                self.tenures_before_election.get_or_insert(tenures);
+            } else if let Some(before) = self.tenures_before_election.take() {
+                self.reelections -= u64::from(tenures > before);
+            }
+        }
         if self.detected.is_none() && (has_new_leader || sim.nodes().any(is_candidate)) {
             self.detected = Some(elapsed);
         }

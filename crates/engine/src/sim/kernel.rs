@@ -6,7 +6,7 @@ use super::cluster::term_and_role::{Role, RoleState};
 use super::dirty_flags::Changes;
 use super::event::{Event, EventId, EventKind};
 use super::event_queue::EventQueue;
-use super::facts::{Leadership, RecordedFacts};
+use super::facts::{Leadership, Lendable, RecordedFacts};
 use super::fencing::workload::LeaderWorker;
 use super::history::History;
 use super::network::delay_and_loss::Network;
@@ -81,7 +81,7 @@ pub(crate) struct Kernel {
     pub role_states: Vec<RoleState>,
     pub leadership: Leadership,
     pub history: History,
-    pub facts: RecordedFacts,
+    pub facts: Lendable<RecordedFacts>,
     /// Whether the facts include transitions. A script may depend on those, so such a run always has a history.
     pub tracks_transitions: bool,
     pub flights: Vec<Flight>,
@@ -145,7 +145,7 @@ impl Kernel {
             role_states: Vec::new(),
             leadership: Leadership::default(),
             history: History::new(0),
-            facts: RecordedFacts::default(),
+            facts: Lendable::default(),
             tracks_transitions: false,
             flights: Vec::new(),
             recently_lost: VecDeque::new(),
@@ -223,7 +223,7 @@ impl Kernel {
         self.leadership.reset();
         self.history = History::new(self.history.capacity());
         if self.history.is_enabled() {
-            self.facts = RecordedFacts::default();
+            self.facts = Lendable::default();
             self.facts.availability.begin();
         }
         self.flights.clear();

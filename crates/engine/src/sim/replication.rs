@@ -143,6 +143,8 @@ pub struct Replication<'a> {
     pub has_failsafe: bool,
     /// Whether the primary can't reach the service, and keeps running because all replicas answer it.
     pub is_in_failsafe: bool,
+    /// The replicas that stay out of the race, because they recently answered a primary's failsafe check.
+    pub deferring: NodeSet,
     /// Whether the primary was promoted because its own leader key had not yet expired.
     pub has_kept_key: bool,
     /// Every node, including the primary.

@@ -56,7 +56,7 @@ fn a_longer_timeout_slows_the_failover_and_the_default_has_no_false_alarms() {
 }
 
 #[test]
-fn false_alarms_match_the_leader_changes_of_a_long_run() {
+fn false_alarms_match_the_elections_of_a_long_run() {
     const MINUTES: u64 = 10;
     let lossy = ROUTES.map(|route| (route, 200_000));
     let mut noisy_clusters = 0;
@@ -68,9 +68,13 @@ fn false_alarms_match_the_leader_changes_of_a_long_run() {
         let plain = Scenario { seed: 999, ..shortest.apply(&cluster) };
         let mut player = Player::without_timeline(Recording::new(plain)).unwrap();
         player.advance(MINUTE);
-        let before = player.sim().facts().tenures().len();
+        let elections = |player: &Player| match player.sim() {
+            sim if sim.elects_highest_id() => sim.facts().elections().all().count(),
+            sim => sim.facts().tenures().len(),
+        };
+        let before = elections(&player);
         player.advance(MINUTES * MINUTE);
-        let seen = (player.sim().facts().tenures().len() - before) as f64 / MINUTES as f64;
+        let seen = (elections(&player) - before) as f64 / MINUTES as f64;
         let Some(estimate) = costs.false_alarms_per_minute else {
             assert!(!player.sim().facts().has_followed_leader(), "{route}");
             continue;
@@ -79,6 +83,13 @@ fn false_alarms_match_the_leader_changes_of_a_long_run() {
         noisy_clusters += usize::from(seen > 1.0);
     }
     assert!(noisy_clusters >= 3);
+}
+
+#[test]
+fn an_election_that_the_leader_wins_again_is_a_false_alarm() {
+    let (cluster, current) = cluster_of("bully");
+    let costs = measure(&cluster, &current.choices(&cluster)[0]);
+    assert!(costs.false_alarms_per_minute > Some(10.0), "{costs:?}");
 }
 
 #[test]

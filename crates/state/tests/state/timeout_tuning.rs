@@ -3,7 +3,7 @@
 use crate::open_run::paused_at;
 use conclave_engine::accounts::failover::Problem;
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::{Fault, MessageSelector, SECOND, Target};
+use conclave_engine::sim::{Fault, MILLISECOND, MessageSelector, ResumeOrder, SECOND, Target};
 use conclave_state::timeout_tuning::{Timeout, replay};
 
 #[test]
@@ -58,4 +58,20 @@ fn the_drop_of_one_message_is_counted_as_skipped() {
     run.apply_action(Fault::Drop(MessageSelector::One(id)));
     let replay = replay(run.recording(), None, &Timeout::of(run.sim()).unwrap(), 10_000).unwrap();
     assert_eq!((replay.skipped, replay.recording.actions.len()), (1, 0));
+}
+
+#[test]
+fn no_timeout_cures_a_pause_just_before_a_write() {
+    let mut run = paused_at("raft?job=database&fencing=off", 900 * MILLISECOND);
+    let leader = run.sim().leader().unwrap();
+    run.pause_before_write(leader);
+    run.seek(run.now() + 3 * SECOND);
+    run.apply_action(Fault::Resume(Target::Process(leader), ResumeOrder::TimersFirst));
+    for timeout in Timeout::of(run.sim()).unwrap().choices(&run.recording().scenario) {
+        let recording = replay(run.recording(), None, &timeout, 0).unwrap().recording;
+        let end = recording.actions[1].at + SECOND;
+        let mut player = Player::without_timeline(recording).unwrap();
+        player.advance(end);
+        assert!(player.sim().store().stats.corrupted > 0, "{:?}", timeout.range);
+    }
 }

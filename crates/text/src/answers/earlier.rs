@@ -40,7 +40,7 @@ impl FoldedAccount {
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Earlier {
-    /// The latest ones, oldest first. A failover in progress is always the last.
+    /// The latest ones, oldest first.
     pub accounts: Vec<FoldedAccount>,
     /// How many older ones are left out.
     pub omitted: usize,
@@ -54,17 +54,13 @@ pub fn earlier_accounts(words: &Words, sim: &dyn Simulation, limit: usize) -> Ea
     if sim.accounts().challenger().is_none() || answer(words, sim).account.is_some() {
         entries.pop();
     }
-    entries.sort_compactly_by_key(is_live);
+    entries.sort_compactly_by_key(Entry::began);
     let latest = entries.split_off(entries.len().saturating_sub(limit));
     Earlier {
         accounts: latest.iter().map(|entry| fold(words, sim, entry)).collect(),
         omitted: entries.len(),
         omits_damage: may_have_damage(sim) && entries.iter().any(|entry| has_damage(sim, entry)),
     }
-}
-
-fn is_live(entry: &Entry) -> bool {
-    matches!(entry, Entry::Failover(failover) if failover.ended.is_none())
 }
 
 /// A quick check that spares a long, harmless run the cost of every failover.
@@ -81,7 +77,7 @@ fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
     let rows = tell_entry(words, sim, entry, false).rows;
     let result = match entry {
         Entry::Failover(_) if loses_data(sim, entry) => t!("answer-result-data-lost").into(),
-        Entry::Failover(failover) => failover_result(words, sim, failover),
+        Entry::Failover(failover) => failover_result(words, sim, Some(failover)) + ".",
         Entry::Stall(stall) => {
             t!("answer-result-stall", has_resumed = stall.end.as_ref().is_some_and(|end| end.way != WayOut::Failover))
         }
@@ -92,17 +88,21 @@ fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
         action: rows.first().map(|row| format!("{}.", row.title)).unwrap_or_default(),
         result: with_names(sim, result),
         has_damage: has_damage(sim, entry),
-        is_live: is_live(entry),
+        is_live: matches!(entry, Entry::Failover(failover) if failover.ended.is_none()),
         rows,
     }
 }
 
-fn failover_result(words: &Words, sim: &dyn Simulation, failover: &Failover) -> String {
-    match &failover.win {
-        None => format!("{}.", status_title(words, sim)),
-        Some(win) if failover.previous.is_none() => t!("answer-result-first", node = win.node),
-        Some(win) if failover.is_recovery() || win.was_leading => t!("answer-result-survived", leader = win.node),
-        Some(win) if failover.previous == Some(win.node) => t!("answer-result-again", node = win.node),
-        Some(win) => t!("answer-result-takeover", node = win.node),
-    }
+/// Such as "N4 took over", or else the state of the cluster.
+pub(super) fn failover_result(words: &Words, sim: &dyn Simulation, failover: Option<&Failover>) -> String {
+    let Some((failover, win)) = failover.and_then(|it| Some((it, it.win.as_ref()?))) else {
+        return status_title(words, sim);
+    };
+    let result = match failover.previous {
+        None => "first",
+        _ if failover.is_recovery() || win.was_leading && win.has_led_throughout => "kept",
+        Some(previous) if previous == win.node => "again",
+        Some(_) => "takeover",
+    };
+    t!("answer-result-failover", node = win.node, result)
 }

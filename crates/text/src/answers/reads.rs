@@ -14,7 +14,12 @@ impl Teller<'_> {
         let row = self.sim.clients().request(request).map(|read| self.read_row(request, read, reason));
         let title = row.as_ref().map(|row| row.title.clone());
         let result = title.as_ref().map(|title| format!("{title}.")).unwrap_or_default();
-        Told { title, result, rows: [self.action_row(String::new())].into_iter().chain(row).collect() }
+        let short_isr = self.account.situation.short_isr.filter(|_| row.as_ref().is_some_and(|row| row.is_alarming));
+        let cause = short_isr.map(|(count, minimum)| {
+            let text = t!("answer-short-isr", count, minimum);
+            Row::new(RowKind::Data, Some(self.account.began), t!("answer-watermark-stalled").into(), vec![text])
+        });
+        Told { title, result, rows: [self.action_row(String::new())].into_iter().chain(cause).chain(row).collect() }
     }
 
     fn read_row(&self, request: RequestId, read: &ClientRequest, reason: Option<Reason>) -> Row {

@@ -1,7 +1,7 @@
 //! Tells a repair: what was done, what the node learned, and what it fetched or discarded.
 
 use super::{Teller, Told, format_values, waiting_row};
-use crate::failover::{Row, RowKind, service_name};
+use crate::failover::{Row, RowKind, describe_win, service_name};
 use crate::formatting::format_node_set;
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
@@ -9,7 +9,7 @@ use crate::t;
 use conclave_engine::accounts::actions::{ActionAccount, Recovery};
 use conclave_engine::accounts::failover::Mark;
 use conclave_engine::accounts::writes::{ClientStatus, StoredCopy, WriteTrail};
-use conclave_engine::sim::{NodeSet, ShortText, Simulation};
+use conclave_engine::sim::{NodeSet, ProcessId, ShortText, Simulation};
 
 /// The earlier writes whose copies on the returning nodes changed during a recovery.
 struct Changes<'a> {
@@ -51,11 +51,6 @@ pub(super) fn discards_confirmed_write(sim: &dyn Simulation, account: &ActionAcc
     discarded.trails.iter().any(|trail| trail.status(sim) == ClientStatus::Lost)
 }
 
-/// The nodes that can still get further.
-fn pending(recovery: &Recovery) -> NodeSet {
-    (recovery.searching | recovery.behind) - recovery.stranded
-}
-
 impl Teller<'_> {
     pub(super) fn tell_recovery(&self, recovery: &Recovery) -> Told {
         let discarded = Changes::find(self.sim, self.account, recovery, |copy| copy.discarded);
@@ -64,32 +59,62 @@ impl Teller<'_> {
         let rows = [
             Some(self.action_row(String::new())),
             self.learned_row(recovery),
+            self.role_row(recovery),
             self.discard_row(recovery, &discarded),
             self.catch_up_row(recovery, &fetched).filter(|row| !row.is_routine || self.account.harm.is_none()),
             self.leftover_row(recovery),
             self.stranded_row(recovery),
             self.recovery_wait(recovery),
         ];
-        let pending = pending(recovery);
-        let is_back = recovery.rejoined.is_some();
-        let title = if is_back && !discarded.trails.is_empty() && discarded.nodes == recovery.nodes {
-            Some(t!("answer-rejoined-and-discarded", nodes, values = discarded.values()))
-        } else if is_back && recovery.behind.is_empty() {
-            Some(t!("answer-rejoined", nodes))
-        } else if pending.is_empty() && !recovery.stranded.is_empty() {
-            Some(t!("answer-cannot-rejoin", past = self.past, nodes = format_node_set(recovery.stranded)))
+        let pending = recovery.pending();
+        let title = if recovery.searching.is_empty() && discarded.nodes == recovery.nodes {
+            t!("answer-rejoined-and-discarded", nodes, values = discarded.values())
+        } else if let Some((mark, node)) = recovery.win {
+            let led_last = self.sim.facts().tenures().iter().rfind(|it| it.from < mark.at);
+            t!("answer-came-back", node, again = led_last.is_some_and(|it| it.process == node))
+        } else if let Some(leader) = self.undisputed_leader(recovery) {
+            t!("answer-carries-on", past = self.past, leader)
+        } else if !pending.is_empty() {
+            t!(
+                "answer-not-back-yet",
+                nodes = format_node_set(pending),
+                count = pending.len(),
+                past = !recovery.is_open()
+            )
+        } else if recovery.stranded.is_empty() {
+            t!("answer-rejoined", nodes)
         } else {
-            let is_waiting = recovery.is_open() && self.account.situation.leader.is_some();
-            is_waiting.then(|| t!("answer-not-back-yet", nodes = format_node_set(pending), count = pending.len()))
+            t!("answer-cannot-rejoin", past = self.past, nodes = format_node_set(recovery.stranded))
         };
-        let result = match &title {
-            _ if !discarded.trails.is_empty() => {
-                t!("answer-result-discarded", values = discarded.values(), count = discarded.trails.len())
-            }
-            Some(title) => format!("{title}."),
-            None => String::new(),
+        let result = match discarded.trails.len() {
+            0 => format!("{title}."),
+            count => t!("answer-result-discarded", values = discarded.values(), count),
         };
-        Told { title, result, rows: rows.into_iter().flatten().collect() }
+        Told { title: Some(title), result, rows: rows.into_iter().flatten().collect() }
+    }
+
+    fn undisputed_leader(&self, recovery: &Recovery) -> Option<ProcessId> {
+        (recovery.leading - recovery.searching).nodes().next()
+    }
+
+    fn leader_of(&self, recovery: &Recovery) -> Option<ProcessId> {
+        self.account.situation.leader.or(recovery.leader.map(|(leader, _)| leader))
+    }
+
+    /// That one of the nodes has won, or has kept its leadership.
+    fn role_row(&self, recovery: &Recovery) -> Option<Row> {
+        let Some((mark, node)) = recovery.win else {
+            let title = t!("answer-kept", leader = self.undisputed_leader(recovery)?, service = self.service);
+            return Some(Row::new(RowKind::Result, recovery.ended.or(Some(self.account.began)), title, Vec::new()));
+        };
+        let failover = self.sim.accounts().failover_during(mark).filter(|it| it.winner() == Some(node));
+        let reason = failover.and_then(|failover| describe_win(self.words, self.sim, failover));
+        Some(Row::new(
+            RowKind::Result,
+            Some(mark),
+            t!("answer-won", node, after = self.after(mark)),
+            Vec::from_iter(reason),
+        ))
     }
 
     fn learned_row(&self, recovery: &Recovery) -> Option<Row> {
@@ -103,18 +128,22 @@ impl Teller<'_> {
             let reason = sentence_case(&describe_cause(self.words, self.sim, step_down.cause)) + ".";
             return Some(Row::new(RowKind::Learned, Some(mark), title, vec![reason]));
         }
-        let (mark, leader) = recovery.rejoined.zip(self.account.situation.leader)?;
-        let others = Some(recovery.nodes - leader.into()).filter(|nodes| !nodes.is_empty())?;
-        let service = self.service;
-        let count = others.len();
-        let title = t!("answer-found-leader", nodes = format_node_set(others), service, after = self.after(mark));
-        let text =
-            t!("answer-learned", count, service, leader, in_term = self.words.in_term(self.account.situation.term));
-        Some(Row::new(RowKind::Learned, Some(mark), title, vec![text]))
+        let (mark, service, count) = (recovery.rejoined?, self.service, recovery.followers.len());
+        let title =
+            t!("answer-found-leader", nodes = format_node_set(recovery.followers), service, after = self.after(mark));
+        let text = recovery.leader.map(|(leader, term)| {
+            let outranks =
+                |&node: &ProcessId| self.sim.elects_highest_id() && self.sim.labels().ids.is_higher(node, leader);
+            match recovery.followers.nodes().find(outranks) {
+                Some(node) => t!("answer-follows-lower-id", node, leader),
+                None => t!("answer-learned", count, service, leader, in_term = self.words.in_term(term)),
+            }
+        });
+        Some(Row::new(RowKind::Learned, Some(mark), title, Vec::from_iter(text)))
     }
 
     fn discard_row(&self, recovery: &Recovery, discarded: &Changes) -> Option<Row> {
-        let leader = self.account.situation.leader?;
+        let leader = self.leader_of(recovery)?;
         let Some(mark) = discarded.last else {
             let (mark, node, count) = recovery.truncation?;
             let title = t!("answer-discarded-entries", node, count);
@@ -134,8 +163,8 @@ impl Teller<'_> {
     }
 
     fn catch_up_row(&self, recovery: &Recovery, fetched: &Changes) -> Option<Row> {
-        let (mark, leader) = recovery.caught_up.zip(self.account.situation.leader)?;
-        let followers = Some(recovery.nodes - leader.into()).filter(|nodes| !nodes.is_empty())?;
+        let (mark, leader) = recovery.caught_up.zip(self.leader_of(recovery))?;
+        let followers = Some(recovery.followers).filter(|nodes| !nodes.is_empty())?;
         let count = followers.len();
         let title = if fetched.trails.is_empty() {
             t!("answer-up-to-date", past = self.past, nodes = format_node_set(followers), count)
@@ -172,9 +201,21 @@ impl Teller<'_> {
 
     fn recovery_wait(&self, recovery: &Recovery) -> Option<Row> {
         let sim = self.sim;
-        let pending = Some(pending(recovery)).filter(|nodes| recovery.is_open() && !nodes.is_empty())?;
+        let pending = Some(recovery.pending()).filter(|nodes| !nodes.is_empty())?;
         let nodes = format_node_set(pending);
-        let Some(leader) = self.account.situation.leader else {
+        if let Some(mark) = recovery.ended {
+            return Some(Row::new(RowKind::Result, Some(mark), t!("answer-interrupted", nodes), Vec::new()));
+        }
+        let leader = self.leader_of(recovery);
+        if let Some(leader) =
+            recovery.leading.nodes().find(|&it| leader.is_none_or(|other| other == it) && pending.contains(it))
+        {
+            return Some(waiting_row(
+                t!("answer-awaits-effect").into(),
+                t!("answer-may-depose", is_command = false, leader),
+            ));
+        }
+        let Some(leader) = leader else {
             return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes,)));
         };
         let cut_off = pending & self.account.situation.unreached;

@@ -1,18 +1,22 @@
 //! Tells a fault that changed neither the leader nor writes: what was done, why it holds, and the margin left.
 
+use super::earlier::failover_result;
 use super::{Teller, Told, waiting_row};
-use crate::failover::{Row, RowKind, service_name};
+use crate::failover::{Row, RowKind, service_name, was_leader};
 use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::accounts::actions::{ActionKind, Basis, Challenge, Reach, Situation, Watch};
-use conclave_engine::accounts::failover::Mark;
+use conclave_engine::accounts::failover::{Failover, Mark};
 use conclave_engine::sim::{NodeSet, ProcessId};
 
 impl Teller<'_> {
     pub(super) fn tell_survived(&self, watch: &Watch) -> Told {
         let situation = &self.account.situation;
-        let Some(leader) = situation.leader else { return self.tell_leaderless() };
+        let failover = self.sim.accounts().failover_during(self.account.began).filter(|it| !it.is_stall);
+        let Some(leader) = situation.leader.filter(|_| failover.is_none()) else {
+            return self.tell_leaderless(failover);
+        };
         let mut rows = vec![self.action_row(self.describe_reach(watch.reach, leader))];
         rows.extend(watch.challenge.map(|challenge| self.challenge_row(challenge, leader)));
         let mark = watch.settled.or(watch.challenge.map(|it| it.mark)).unwrap_or(self.account.began);
@@ -22,34 +26,39 @@ impl Teller<'_> {
                 rows.push(Row::new(RowKind::Result, Some(mark), title, Vec::new()));
                 return Told { title: None, result: t!("answer-result-still-blocked").into(), rows };
             }
-            _ if !watch.is_over => t!("answer-still-leads", leader),
+            _ if watch.settled.is_none() => t!("answer-still-leads", leader, past = watch.is_over),
             Basis::Majority { has, total, .. } if has < total => {
                 t!("answer-carries-on-with", past = self.past, leader, has, total)
             }
             _ => t!("answer-carries-on", past = self.past, leader),
         };
-        if watch.is_over {
+        if watch.settled.is_some() {
             rows.push(self.reason_row(watch, leader, mark));
             rows.extend(self.margin_row(situation, leader, mark));
+        } else if watch.is_over {
+            rows.push(Row::new(RowKind::Result, Some(mark), t!("answer-overtaken", leader), Vec::new()));
         } else {
             rows.push(self.wait_row(watch, leader));
         }
-        let result = if watch.is_over { t!("answer-result-survived", leader) } else { format!("{title}.") };
+        let result = if watch.settled.is_some() { t!("answer-result-survived", leader) } else { format!("{title}.") };
         Told { title: Some(title), result, rows }
     }
 
-    /// Single-decree Paxos has no leader to lose, and a failover has lost it already.
-    fn tell_leaderless(&self) -> Told {
-        let (title, text) = match self.account.situation.basis {
-            Basis::Majority { has, needs, total } => (
-                t!("answer-group", is_enough = has >= needs),
-                t!("answer-group-size", has, needs, total, elects = self.sim.elects_leader()),
-            ),
-            _ => (t!("answer-during-failover").into(), String::new()),
+    /// Single-decree Paxos has no leader to lose, and a `failover` has lost it already.
+    fn tell_leaderless(&self, failover: Option<&Failover>) -> Told {
+        let began = Some(self.account.began);
+        let row = match (failover.or(self.sim.accounts().latest_failover()), self.account.situation.basis) {
+            (None, Basis::Majority { has, needs, total }) => {
+                let title = t!("answer-group", is_enough = has >= needs);
+                Row::new(RowKind::Result, began, title, vec![t!("answer-group-size", has, needs, total)])
+            }
+            (failover, _) => {
+                let title = failover_result(self.words, self.sim, failover);
+                let mark = failover.and_then(|it| it.win.as_ref()).map(|win| win.mark).max(began);
+                Row::new(RowKind::Result, mark, title, vec![t!("answer-during-failover").into()])
+            }
         };
-        let result = format!("{title}.");
-        let state = Row::new(RowKind::Result, Some(self.account.began), title, vec![text]);
-        Told { title: None, result, rows: vec![self.action_row(String::new()), state] }
+        Told { title: None, result: format!("{}.", row.title), rows: vec![self.action_row(String::new()), row] }
     }
 
     /// What the action did to the links and nodes that the leader depends on.
@@ -71,7 +80,9 @@ impl Teller<'_> {
             Reach { cuts_store: true, .. } => {
                 t!("answer-cut-from-store", leader, has_app = self.sim.facts().app().is_some())
             }
-            _ if !stopped.is_empty() && !reach.stopped.contains(leader) => {
+            _ if !stopped.is_empty()
+                && !reach.stopped.nodes().any(|it| was_leader(self.sim, it, self.account.began.at)) =>
+            {
                 t!("answer-not-the-leader", nodes = format_node_set(stopped), count = stopped.len())
             }
             Reach { cuts_others: true, .. } => t!("answer-spares-leader", leader),
@@ -108,8 +119,7 @@ impl Teller<'_> {
             Basis::Majority { .. } => t!("answer-kept-majority", leader),
             _ => t!("answer-kept", leader, service),
         };
-        let is_in_time =
-            self.account.kind() == ActionKind::Timing && watch.settled.is_some() && watch.challenge.is_none();
+        let is_in_time = self.account.kind() == ActionKind::Timing && watch.challenge.is_none();
         let text = match situation.basis {
             _ if is_in_time => t!("answer-in-time", service),
             Basis::Majority { needs, total, .. } => t!("answer-rule-majority", needs, total),

@@ -34,18 +34,24 @@ impl Teller<'_> {
     pub(super) fn tell_writes(&self, requests: RangeInclusive<RequestId>) -> Told {
         let trail = self.sim.accounts().write(*requests.end());
         match trail {
-            _ if !self.sim.elects_leader() => {
-                let refused = trail.filter(|trail| trail.status(self.sim) == ClientStatus::Refused);
-                let refusal = refused.map(|trail| self.client_row(trail, Fate::Refused));
-                let result = refused.map(|_| t!("answer-result-write", fate = Fate::Refused.id())).unwrap_or_default();
-                Told {
-                    title: None,
-                    result,
-                    rows: [self.action_row(String::new())].into_iter().chain(refusal).collect(),
-                }
-            }
+            Some(trail) if !self.sim.elects_leader() => self.tell_proposal(trail),
             Some(trail) if requests.start() == requests.end() => self.tell_write(trail),
             _ => self.tell_batch(requests),
+        }
+    }
+
+    /// In single-decree Paxos, the state of the decision is the better title.
+    fn tell_proposal(&self, trail: &WriteTrail) -> Told {
+        let fate = self.fate(trail);
+        let adoption = trail.adopted.map(|(mark, value)| {
+            let title = t!("answer-adopted", node = trail.receiver, value = format_value(value));
+            Row::new(RowKind::Learned, Some(mark), title, vec![t!("answer-promise-reported").into()])
+        });
+        let rows = [Some(self.action_row(String::new())), adoption, Some(self.client_row(trail, fate))];
+        Told {
+            title: None,
+            result: t!("answer-result-write", fate = fate.id()),
+            rows: rows.into_iter().flatten().collect(),
         }
     }
 

@@ -69,7 +69,9 @@ impl Teller<'_> {
                 t!("failover-problem-rival", leader, rival, is_repair = self.failover.counts_from_fault())
             }
             Problem::FormerRival(rival) => t!("failover-problem-former-rival", leader, rival),
-            Problem::Handover if !is_forced => t!("failover-problem-handover").into(),
+            Problem::Handover if !is_forced => {
+                t!("failover-problem-handover", leader, has_successor = self.failover.stalls.is_empty())
+            }
             Problem::Reconfigured => t!("failover-problem-reconfigured", leader),
             Problem::Forced(_) | Problem::Handover => t!("failover-problem-forced", leader),
             Problem::Joined(node) => t!("failover-problem-joined", leader, node),

@@ -1,5 +1,6 @@
-//! The rows that say what a failover cost. The gravest fact is its title.
+//! Gathers the facts about what a failover cost.
 
+use super::cost_facts::{CostFact, CostFacts};
 use super::{Row, RowKind, Teller, messages_row};
 use crate::formatting::{format_bytes, format_duration, format_node_set, printed_span};
 use crate::lookup::sentence_case;
@@ -9,7 +10,7 @@ use crate::store_damage::{describe_damage, describe_rejection};
 use crate::writes::describe_margin;
 use crate::{system, t};
 use conclave_engine::accounts::WriteCost;
-use conclave_engine::accounts::failover::{Cost, Faults, Mark, PhaseKind};
+use conclave_engine::accounts::failover::{Cost, Faults, Mark, Overwritten, PhaseKind};
 use conclave_engine::accounts::stall::WriteStall;
 use conclave_engine::sim::{Micros, ProcessId, Promotion, Safeguard};
 
@@ -19,34 +20,12 @@ pub(super) fn describe_write_cost(cost: &WriteCost) -> Option<String> {
         return Some(t!("failover-cost-writes-continue").into());
     }
     let time: Option<Micros> = cost.outages.iter().map(|it| Some(printed_span(it.from, it.until?))).sum();
-    let is_total = cost.began_earlier || cost.outages.len() > 1;
-    Some(t!("failover-cost-writes", time = format_duration(time.filter(|&time| time > 0)?), is_total))
-}
-
-/// What an account cost, gravest first.
-#[derive(Default)]
-pub(super) struct CostFacts {
-    pub all: Vec<String>,
-    /// Those that give a time. A row has at most one.
-    pub timed: Vec<String>,
-    /// Those that get a row of their own if the first has no room for them.
-    pub impacts: Vec<String>,
-}
-
-impl CostFacts {
-    /// The first fact is the title. Details has those that fit no row.
-    pub fn into_rows(mut self, mark: Mark, is_alarming: bool, is_routine: bool) -> Vec<Row> {
-        let as_title = |fact: &str| fact.trim_end_matches('.').to_owned();
-        let title = self.all.remove(0);
-        let is_timed = |fact: &String| self.timed.contains(fact) || self.impacts.contains(fact);
-        let shown = self.all.iter().position(|fact| !is_timed(&title) || !is_timed(fact));
-        let text = shown.map(|position| self.all.remove(position));
-        let impact = self.all.iter().position(|fact| self.impacts.contains(fact)).map(|at| self.all.remove(at));
-        let cost = Row::new(RowKind::Cost, Some(mark), as_title(&title), Vec::from_iter(text));
-        let impact = impact.map(|fact| Row::new(RowKind::Impact, Some(mark), as_title(&fact), Vec::new()));
-        let cost = Row { is_alarming, is_routine, more: self.all, ..cost };
-        [cost].into_iter().chain(impact.map(|row| Row { is_routine: true, ..row })).collect()
-    }
+    let outages = match cost.outages.len() {
+        _ if cost.began_earlier => "earlier",
+        1 => "one",
+        _ => "several",
+    };
+    Some(t!("failover-cost-writes", time = format_duration(time.filter(|&time| time > 0)?), outages))
 }
 
 fn with_missed_runs(outage: Option<String>, count: u64) -> Option<String> {
@@ -55,6 +34,13 @@ fn with_missed_runs(outage: Option<String>, count: u64) -> Option<String> {
         _ if count == 0 => outage,
         Some(outage) => Some(t!("failover-cost-outage-and-missed", outage = outage.trim_end_matches('.'), missed)),
         None => Some(sentence_case(&missed) + "."),
+    }
+}
+
+fn describe_overwritten(Overwritten { node, count, first, .. }: Overwritten) -> String {
+    match first {
+        Some(first) => t!("failover-cost-overwritten", node, count, first, last = first + count - 1),
+        None => t!("failover-cost-discarded", node, count),
     }
 }
 
@@ -88,84 +74,71 @@ impl Teller<'_> {
     }
 
     fn cost(&self) -> Option<Vec<Row>> {
-        let cost = self.sim.accounts().cost(self.failover);
-        let mut facts = self.describe_losses(&cost);
         let accounts = self.sim.accounts();
+        let cost = accounts.cost(self.failover);
         let scope = accounts.failover_scope(self.failover);
         let system = self.failover.previous.map(|_| system::cost(self.sim, scope, Some(self.failover)));
         let system = system.unwrap_or_default();
-        facts.extend(system.damage);
+        let mut facts = CostFacts::default();
+        facts.add(CostFact::Damage, self.describe_losses(&cost).into_iter().chain(system.damage));
+        self.add_stale_leader(&cost, &mut facts);
+        let is_alarming = facts.has(CostFact::is_alarming);
+        let mark = self.settled(&cost).or(is_alarming.then(|| self.failover.ended.unwrap_or(self.failover.began)))?;
+        facts.add(CostFact::Outage, with_missed_runs(self.describe_outage(&cost), cost.missed_runs));
+        match accounts.stall_after(self.failover).map(|stall| (stall, stall.period().until)) {
+            Some((stall, Some(end))) => {
+                let margin = describe_margin(self.sim, stall.lack, true);
+                let time = format_duration(printed_span(stall.began.at, end));
+                facts.add(CostFact::Outage, [t!("failover-cost-stall", time, leader = stall.leader, margin)]);
+            }
+            Some(_) => facts.add(CostFact::OpenStall, [t!("failover-cost-stalled").into()]),
+            None => {}
+        }
+        facts.add(CostFact::Delay, system.delays);
+        if !facts.has(|_| true) {
+            let overlap = self.describe_overlap(&cost);
+            facts.add(CostFact::Outage, [overlap.unwrap_or_else(|| t!("failover-cost-no-outage").into())]);
+        }
+        facts.add(CostFact::OtherWinners, self.describe_other_winners());
+        facts.add(CostFact::Overwritten, cost.overwritten.map(describe_overwritten));
+        let has_ended = cost.ended_overlap.is_some() || cost.lingering.is_some_and(|old| old.until.is_some());
+        facts.add(if has_ended { CostFact::Overlap } else { CostFact::OldLeader }, self.describe_old_leader(&cost));
+        facts.add(CostFact::OldLeader, self.describe_skew(&self.failover.countdown.deadline_skewed_by));
+        if self.sim.facts().last_fault_at() <= mark.at {
+            facts.add(CostFact::Latency, describe_write_latency(self.sim));
+        }
+        let promotion = cost.promotion.filter(|promotion| !promotion.loses_writes() && cost.lost_writes == 0);
+        facts.add(CostFact::NoLoss, promotion.as_ref().map(describe_no_loss));
+        Some(facts.into_rows(mark))
+    }
+
+    /// What a replaced leader did to the store, or can still do.
+    fn add_stale_leader(&self, cost: &Cost, facts: &mut CostFacts) {
         if cost.corrupting_writes > 0 {
-            facts.push(t!("failover-cost-corrupted").into());
-            facts.extend(cost.corruption.iter().flat_map(|write| describe_damage(self.sim, write)));
+            facts.add(CostFact::Damage, [t!("failover-cost-corrupted").into()]);
+            facts.add(CostFact::Damage, cost.corruption.iter().flat_map(|write| describe_damage(self.sim, write)));
         }
         let has_rival = cost.lingering.is_some_and(|old| old.until.is_none())
             || self.failover.other_winners.iter().any(|other| self.sim.node(other.node).is_leader());
-        let is_split = has_rival && self.sim.facts().has_split_brain();
-        let is_alarming = !facts.is_empty() || is_split;
-        let mark = self.settled(&cost).or(is_alarming.then(|| self.failover.ended.unwrap_or(self.failover.began)))?;
-        if let Some(write) = cost.rejection.filter(|_| !is_alarming) {
+        if has_rival && self.sim.facts().has_split_brain() {
+            facts.add(CostFact::SplitBrain, [t!("failover-cost-split-brain").into()]);
+        }
+        if let Some(write) = cost.rejection.filter(|_| !facts.has(CostFact::is_alarming)) {
             // A token protects only the store.
-            facts.extend((!self.sim.workload().calls_billing()).then(|| t!("failover-cost-fenced").into()));
-            facts.extend(describe_rejection(self.words, self.sim, &write));
-        }
-        if is_split {
-            facts.push(t!("failover-cost-split-brain").into());
-        }
-        let stall = accounts.stall_after(self.failover);
-        let is_routine = facts.is_empty() && cost.overwritten.is_none() && stall.is_none_or(|it| it.end.is_some());
-        let after_title = facts.len().max(1);
-        let first_timed = facts.len();
-        facts.extend(with_missed_runs(self.describe_outage(&cost), cost.missed_runs));
-        facts.extend(stall.map(|stall| {
-            let Some(end) = stall.period().until else { return t!("failover-cost-stalled").into() };
-            let margin = describe_margin(self.sim, stall.lack, true);
-            let time = format_duration(printed_span(stall.began.at, end));
-            t!("failover-cost-stall", time, leader = stall.leader, margin)
-        }));
-        // Damage takes the first row, and would otherwise hide the outage.
-        let outage = facts.get(first_timed).filter(|_| is_alarming && system.delays.is_empty()).cloned();
-        let mut impacts: Vec<String> = outage.into_iter().chain(system.delays.clone()).collect();
-        facts.extend(system.delays);
-        if facts.is_empty() {
-            facts.push(self.describe_overlap(&cost).unwrap_or_else(|| t!("failover-cost-no-outage").into()));
-        }
-        let mut timed = facts[first_timed..].to_vec();
-        if !self.failover.other_winners.is_empty() {
-            let mut faults = Faults::default();
-            self.failover.other_winners.iter().for_each(|other| faults.merge(&other.faults));
-            let nodes = format_node_set(
-                self.failover.other_winners.iter().map(|other| other.node).chain(self.failover.winner()).collect(),
+            facts.add(
+                CostFact::Fenced,
+                (!self.sim.workload().calls_billing()).then(|| t!("failover-cost-fenced").into()),
             );
-            facts.insert(after_title, self.because_of(&faults, &t!("failover-cost-other-winners", nodes)));
+            facts.add(CostFact::Fenced, describe_rejection(self.words, self.sim, &write));
         }
-        facts.extend(cost.overwritten.map(|entries| match entries.first {
-            Some(first) => t!(
-                "failover-cost-overwritten",
-                node = entries.node,
-                count = entries.count,
-                first,
-                last = first + entries.count - 1
-            ),
-            None => t!("failover-cost-discarded", node = entries.node, count = entries.count),
-        }));
-        let old_leader = self.describe_old_leader(&cost);
-        if cost.ended_overlap.is_some() || cost.lingering.is_some_and(|old| old.until.is_some()) {
-            timed.extend(old_leader.clone());
-        }
-        facts.extend(old_leader);
-        facts.extend(self.describe_skew(&self.failover.countdown.deadline_skewed_by));
-        if self.sim.facts().last_fault_at() <= mark.at {
-            impacts.extend(describe_write_latency(self.sim));
-            facts.extend(describe_write_latency(self.sim));
-        }
-        if let Some(promotion) = cost.promotion.filter(|promotion| !promotion.loses_writes() && cost.lost_writes == 0) {
-            facts.push(describe_no_loss(&promotion));
-        }
-        if stall.is_some_and(|it| it.end.is_none()) {
-            timed.retain(|fact| fact != t!("failover-cost-stalled"));
-        }
-        Some(CostFacts { all: facts, timed, impacts }.into_rows(mark, is_alarming, is_routine))
+    }
+
+    fn describe_other_winners(&self) -> Option<String> {
+        let others = Some(&self.failover.other_winners).filter(|others| !others.is_empty())?;
+        let mut faults = Faults::default();
+        others.iter().for_each(|other| faults.merge(&other.faults));
+        let nodes = format_node_set(others.iter().map(|other| other.node).chain(self.failover.winner()).collect());
+        Some(self.because_of(&faults, &t!("failover-cost-other-winners", nodes)))
     }
 
     /// The step since which the cost is known: the failover has ended, and writes have resumed or run into a stall.

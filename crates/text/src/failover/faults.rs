@@ -50,7 +50,7 @@ impl FaultNamer<'_> {
                 .map(|(process, at)| match process {
                     _ if Some(process) == self.leader
                         && !matches!(action.fault, Fault::Restart(_))
-                        && self.was_leader(process, at) =>
+                        && was_leader(self.sim, process, at) =>
                     {
                         t!("failover-the-leader", node = process, service = service_kind(self.sim))
                     }
@@ -76,11 +76,6 @@ impl FaultNamer<'_> {
             }
             fault => describe_fault(self.words, self.sim, fault, action.target.map(Target::Process)),
         }
-    }
-
-    fn was_leader(&self, node: ProcessId, at: Micros) -> bool {
-        let tenure = self.sim.facts().tenures().iter().rfind(|it| it.process == node && it.from <= at);
-        tenure.is_some_and(|it| it.until.is_none_or(|until| until >= at))
     }
 
     /// The node that these actions cut from all servers of an ensemble. The picture draws those links as one.
@@ -117,6 +112,11 @@ impl FaultNamer<'_> {
         };
         Some(if is_first { first } else { second }).filter(|nodes| !nodes.is_empty())
     }
+}
+
+pub(crate) fn was_leader(sim: &dyn Simulation, node: ProcessId, at: Micros) -> bool {
+    let tenure = sim.facts().tenures().iter().rfind(|it| it.process == node && it.from <= at);
+    tenure.is_some_and(|it| it.until.is_none_or(|until| until >= at))
 }
 
 fn has_only_target(action: &Action) -> bool {

@@ -3,6 +3,7 @@
 mod cause;
 mod clock;
 mod cost;
+mod cost_facts;
 mod detection;
 mod faults;
 mod messages;
@@ -21,7 +22,7 @@ use crate::names::Names;
 use crate::t;
 use conclave_engine::accounts::failover::{Choice, Failover, Faults, Mark, Means};
 use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
-pub(crate) use faults::FaultNamer;
+pub(crate) use faults::{FaultNamer, was_leader};
 pub(crate) use messages::{describe_kinds, messages_row};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -188,6 +189,11 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
         phases: phases.into_iter().map(|phase| TimeSpent::new(sim, failover, phase)).collect(),
         ..Account::new(sim, teller.outcome(), rows)
     }
+}
+
+/// The comparison that decided a failover, with the default names of the nodes.
+pub(crate) fn describe_win(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<String> {
+    Some(Teller { words, sim, failover, service: service_kind(sim) }.win()?.text)
 }
 
 /// The catalogs' selector for what keeps track of the leader.

@@ -3,7 +3,7 @@
 use crate::formatting::{format_duration, format_node_set, printed_span};
 use crate::names::with_names;
 use crate::t;
-use conclave_engine::accounts::failover::{Failover, Phase, PhaseKind, Problem};
+use conclave_engine::accounts::failover::{Failover, Obstacle, Phase, PhaseKind, Problem};
 use conclave_engine::sim::{CoordinationState, Simulation};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -44,6 +44,9 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
             "status"
         }
         PhaseKind::Service if failover.waits.iter().any(|it| it.kind == kind) => "demotion",
+        PhaseKind::Blocked if failover.stalls.iter().all(|it| matches!(it.obstacle, Obstacle::Deferred(_))) => {
+            "failsafe"
+        }
         PhaseKind::Election if sim.has_service() => "takeover",
         PhaseKind::Retries => "retries",
         _ => kind.id(),

@@ -72,7 +72,6 @@ impl Teller<'_> {
                 }
             }
         }
-        sentences.dedup();
         sentences
     }
 
@@ -198,6 +197,9 @@ impl Teller<'_> {
             Obstacle::Circling(node) => t!("failover-obstacle-circling", past, node),
             Obstacle::LockDelay(delay) => t!("failover-obstacle-lock-delay", delay = format_duration(delay)),
             Obstacle::Failsafe => t!("failover-obstacle-failsafe", node = self.old_leader()),
+            Obstacle::Deferred(nodes) => {
+                t!("failover-obstacle-deferred", nodes = format_node_set(nodes), leader = self.old_leader())
+            }
             Obstacle::Offline(nodes) => t!("failover-obstacle-offline", past, nodes = format_node_set(nodes)),
             Obstacle::Excluded(nodes, _) => {
                 t!("failover-obstacle-excluded", past, reason = stall.obstacle.id(), nodes = format_node_set(nodes))

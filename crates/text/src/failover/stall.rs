@@ -1,6 +1,7 @@
 //! Tells a stall, in which the leader stays but no write can commit, in rows like those of a failover.
 
-use super::cost::{CostFacts, describe_write_cost};
+use super::cost::describe_write_cost;
+use super::cost_facts::{CostFact, CostFacts};
 use super::faults::FaultNamer;
 use super::{Account, Row, RowKind};
 use crate::formatting::{format_duration, format_node_set, printed_span};
@@ -106,11 +107,10 @@ impl StallTeller<'_> {
         let mark = self.stall.end.as_ref()?.mark;
         let scope = self.sim.accounts().stall_scope(self.stall);
         let system = system::cost(self.sim, scope, None);
-        let is_alarming = system.damage.is_some();
-        let outage = describe_write_cost(&self.sim.accounts().write_cost(scope));
-        let timed = Vec::from_iter(outage);
-        let all: Vec<String> = system.damage.into_iter().chain(timed.clone()).chain(system.delays.clone()).collect();
-        let facts = Some(CostFacts { all, timed, impacts: system.delays }).filter(|facts| !facts.all.is_empty())?;
-        Some(facts.into_rows(mark, is_alarming, !is_alarming))
+        let mut facts = CostFacts::default();
+        facts.add(CostFact::Damage, system.damage);
+        facts.add(CostFact::Outage, describe_write_cost(&self.sim.accounts().write_cost(scope)));
+        facts.add(CostFact::Delay, system.delays);
+        Some(facts.into_rows(mark))
     }
 }

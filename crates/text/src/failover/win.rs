@@ -12,6 +12,7 @@ impl Teller<'_> {
         let node = win.node;
         let title = match (&win.choice, win.term) {
             (Choice::Recovered(_), _) => t!("failover-kept", node),
+            _ if win.has_led_throughout && self.failover.is_reunion() => t!("failover-kept", node),
             (Choice::KeptSession, _) => t!("failover-resumed-leading", node),
             _ if !self.failover.other_winners.is_empty() => t!("failover-won-first", node),
             (_, Some(term)) => t!("failover-won-term", node, term = self.words.term(term), service = self.service),
@@ -32,15 +33,21 @@ impl Teller<'_> {
         Some(Row::new(RowKind::Win, Some(win.mark), title, sentences))
     }
 
-    /// The `faults` that no failed attempt has named.
+    /// The `faults` that no setback has named.
     fn untold(&self, faults: &Faults) -> Faults {
-        self.failover.defeats().fold(faults.clone(), |faults, (attempt, ..)| faults.without(&attempt.faults))
+        let defeats = self.failover.defeats().map(|(attempt, ..)| &attempt.faults);
+        defeats
+            .chain(self.failover.stalls.last().map(|it| &it.repairs))
+            .fold(faults.clone(), |faults, told| faults.without(told))
     }
 
     /// The comparison that decided.
     fn describe_choice(&self, win: &Win) -> String {
         match win.choice {
             Choice::Recovered(_) if self.failover.previous != Some(win.node) => t!("failover-choice-remaining").into(),
+            _ if win.has_led_throughout && self.failover.is_reunion() && self.failover.detection.is_none() => {
+                t!("failover-choice-remaining").into()
+            }
             Choice::Recovered(_) if self.failover.was_averted_by_failsafe() => t!("failover-choice-failsafe").into(),
             Choice::Recovered(ref repairs) => match self.name_faults(repairs) {
                 Some(faults) => t!("failover-choice-repaired", faults),
@@ -118,10 +125,10 @@ impl Teller<'_> {
             let skipped = absent(Absence::Skipped);
             let clause = if !skipped.is_empty() {
                 t!("failover-absent-skipped", nodes = format_node_set(skipped))
-            } else if matches!(win.choice, Choice::HighestId(_)) {
-                t!("failover-winner-returned", node = win.node)
-            } else {
+            } else if matches!(win.choice, Choice::Votes { head: Head::Only, .. }) {
                 t!("failover-absent-divided").into()
+            } else {
+                t!("failover-winner-returned", node = win.node)
             };
             return t!("failover-result-of", faults, clause);
         }

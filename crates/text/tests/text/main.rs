@@ -3,6 +3,8 @@
 mod answers {
     mod cases;
     mod helpers;
+    mod impatient;
+    mod interruptions;
     mod menus;
     mod random_runs;
 }

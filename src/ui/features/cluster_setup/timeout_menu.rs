@@ -6,6 +6,7 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::scope::scoped;
 use crate::ui::session::{Session, autosave};
 use conclave_state::timeout_tuning::{Timeout, replay};
+use conclave_text::failover::tell;
 use conclave_text::{format_exact_range, format_percent, t};
 use leptos::prelude::*;
 
@@ -28,7 +29,10 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
     let timeout_stops = timeouts.iter().map(|choice| format_exact_range(choice.range)).collect();
     let loss_stops = losses.iter().map(|&loss| format_percent(loss)).collect();
     let has_faults = !original.actions.is_empty();
-    let outcome = session.headline().with_untracked(|headline| headline.account.as_ref()?.outcome.clone());
+    let outcome = session.with_sim(|sim| {
+        let failover = sim.accounts().latest_failover().filter(|it| it.previous.is_some() && !it.is_stall)?;
+        tell(&session.words(), sim, failover).outcome
+    });
     let note = move || match outcome.clone().filter(|_| (timeout.get(), loss.get()) != start) {
         Some(outcome) => t!("timeout-before", outcome),
         None => t!("timeout-note", has_faults),

@@ -1,51 +1,70 @@
-//! Follows the nodes that a repair has brought back, until they follow the leader and have its data.
+//! Follows the nodes that a repair has brought back by their own steps, until they lead, or follow a leader and have its data.
 
 use super::situation::{Situation, current_leader};
 use crate::accounts::algorithms::is_on;
 use crate::accounts::failover::{Faults, Mark};
-use crate::sim::facts::{Step, StepDown};
+use crate::sim::facts::{Standing, Step, StepDown};
 use crate::sim::journal::Effect;
-use crate::sim::{CoordinationState, LogEntry, LogKind, NodeSet, Note, ProcessId, Role, Simulation};
+use crate::sim::{CoordinationState, LogEntry, LogKind, Micros, NodeSet, Note, ProcessId, Role, Simulation, Term};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Recovery {
-    /// The nodes that run again, or have their link to the leader or the service back.
+    /// The nodes that run again, or have their link to the leader, the service or the larger side back.
     pub nodes: NodeSet,
-    /// Those of them that have yet to find the leader, or their place in line.
+    /// Those of them that have yet to find a leader or their place in line, or to show that they still lead.
     pub searching: NodeSet,
     /// Those of them that lack some of the leader's data, or that Kafka doesn't count as in sync.
     pub behind: NodeSet,
     /// The old primaries among them that can't catch up, because they have diverged and nothing will rewind them.
     pub stranded: NodeSet,
-    /// When the last of them had found the leader.
+    /// Those of them that have led ever since the repair.
+    pub leading: NodeSet,
+    /// Those of them that have found a leader or their place in line.
+    pub followers: NodeSet,
+    /// When the last follower had found the leader, or had reached ZooKeeper.
     pub rejoined: Option<Mark>,
+    /// The leader that it found. A ZooKeeper client may join the queue while there is none.
+    pub leader: Option<(ProcessId, Option<Term>)>,
+    pub win: Option<(Mark, ProcessId)>,
     /// When the last of them had caught up. `None` unless the nodes replicate writes.
     pub caught_up: Option<Mark>,
     /// How one of them gave up a leadership that it had lost while it was away.
     pub step_down: Option<StepDown>,
     /// The first time that one of them had to discard log entries, and how many.
     pub truncation: Option<(Mark, ProcessId, u64)>,
-    /// When it was complete, or a later action stopped or cut off one of the nodes again.
+    /// When it was complete, or a later action stopped or cut off a node that was still recovering.
     pub ended: Option<Mark>,
     heard: NodeSet,
+    connected: Mark,
+    /// Until then, a follower that missed the leader's heartbeats can still time out.
+    disputed_until: Micros,
 }
 
 impl Recovery {
     /// `None` unless the `actions` bring a node back.
     pub(super) fn begin(sim: &dyn Simulation, actions: &Faults, situation: &Situation) -> Option<Recovery> {
-        let is_needed = |peer: ProcessId| Some(peer) == situation.leader || !peer.is_node() && peer != ProcessId::Store;
+        let leader = situation.leader.filter(|_| sim.accounts().failover_during(Mark::now(sim)).is_none());
         let repaired = sim.journal().all_impairments().filter(|(.., it)| {
             matches!(it.effect, Effect::Stopped | Effect::Cut)
                 && it.repair.as_ref().is_some_and(|it| actions.contains(it))
         });
-        let ends = repaired.flat_map(|(from, to, _)| [(from, to), (to, from)]);
-        let returned = ends.filter(|&(node, peer)| node.is_node() && (node == peer || is_needed(peer)));
-        let mut nodes: NodeSet = returned.map(|(node, _)| node).filter(|&node| sim.node(node).is_up()).collect();
-        nodes = nodes - situation.leader.into_iter().collect();
+        let ends: Vec<_> = repaired.flat_map(|(from, to, _)| [(from, to), (to, from)]).collect();
+        let side = |node| sim.node(node).connected_nodes().nodes().filter(|&it| !ends.contains(&(node, it))).count();
+        let returns = |&&(node, peer): &&(ProcessId, ProcessId)| match peer {
+            _ if !node.is_node() || !sim.node(node).is_up() || Some(node) == leader => false,
+            ProcessId::Node(_) if leader.is_some() => node == peer || Some(peer) == leader,
+            ProcessId::Node(_) => node == peer || !sim.has_service() && side(node) < side(peer),
+            _ => peer != ProcessId::Store,
+        };
+        let nodes: NodeSet = ends.iter().filter(returns).map(|&(node, _)| node).collect();
+        let leading: NodeSet =
+            sim.facts().open_tenures().filter(|it| it.from < sim.now()).map(|it| it.process).collect();
         (sim.elects_leader() && !nodes.is_empty()).then(|| Recovery {
             nodes,
             searching: nodes,
             behind: if sim.replicates_writes() { nodes } else { NodeSet::default() },
+            leading: nodes & leading,
+            disputed_until: sim.now() + sim.failover_rules().longest_timeout(),
             ..Recovery::default()
         })
     }
@@ -54,78 +73,105 @@ impl Recovery {
         self.ended.is_none()
     }
 
+    /// The nodes that can still get further.
+    pub fn pending(&self) -> NodeSet {
+        (self.searching | self.behind) - self.stranded
+    }
+
     pub(super) fn update(&mut self, sim: &dyn Simulation, step: &Step, situation: &mut Situation, is_latest: bool) {
         let now = Mark::now(sim);
-        let leader = current_leader(sim);
-        let is_disturbed = !is_latest && step.is_action() && !(Situation::of(sim).unreached & self.nodes).is_empty();
-        let has_lost_leader = situation.leader.is_some() && leader != situation.leader;
-        if is_disturbed || has_lost_leader || self.nodes.nodes().any(|node| !sim.node(node).is_up()) {
+        if !step.is_routine(sim) || situation.leader != current_leader(sim) {
+            *situation = Situation::of(sim);
+        }
+        let is_cut_off = |node| !is_latest && step.is_action() && situation.unreached.contains(node);
+        if (self.searching | self.behind).nodes().any(|node| !sim.node(node).is_up() || is_cut_off(node)) {
             self.ended = Some(now);
             return;
         }
-        self.record_step(sim, step);
-        let Some(leader) = leader else { return };
-        let before = (self.searching, self.behind);
-        self.searching = self.searching.nodes().filter(|&node| !self.has_rejoined(sim, node, leader)).collect();
-        let is_behind = |&node: &ProcessId| self.searching.contains(node) || !has_caught_up(sim, node, leader);
-        self.behind = self.behind.nodes().filter(is_behind).collect();
+        self.record_step(sim, step, situation.leader);
+        for node in self.searching.nodes() {
+            if self.has_settled(sim, step, node, situation.leader) {
+                self.searching = self.searching - node.into();
+            }
+        }
+        let leader = situation.leader.or(self.leader.map(|it| it.0)).filter(|&it| sim.node(it).is_leader());
+        let lacks_data = |node| !sim.node(node).is_leader() && leader.is_none_or(|it| !has_caught_up(sim, node, it));
+        self.behind = self.behind.nodes().filter(|&node| self.searching.contains(node) || lacks_data(node)).collect();
         self.stranded = (self.behind - self.searching) & stranded(sim);
-        if (self.searching, self.behind) == before && situation.leader.is_some() {
-            return;
-        }
-        *situation = Situation::of(sim);
-        if self.searching.is_empty() {
-            self.rejoined = self.rejoined.or(Some(now));
-            self.ended = self.behind.is_empty().then_some(now);
-            self.caught_up = self.ended.filter(|_| sim.replicates_writes());
-        }
+        self.ended = (self.searching | self.behind).is_empty().then_some(now);
+        self.caught_up = self.ended.filter(|_| sim.replicates_writes());
     }
 
-    fn record_step(&mut self, sim: &dyn Simulation, step: &Step) {
+    fn record_step(&mut self, sim: &dyn Simulation, step: &Step, leader: Option<ProcessId>) {
         let now = Mark::now(sim);
         let step_down =
-            sim.facts().step_downs().last().filter(|it| it.step == now.event && self.nodes.contains(it.node));
+            sim.facts().step_downs().last().filter(|it| it.step == now.event && self.leading.contains(it.node));
         self.step_down = self.step_down.or(step_down.copied());
+        self.leading = self.leading.nodes().filter(|&node| sim.node(node).is_leader()).collect();
         let Some(node) = step.process.filter(|&it| it.is_node() && self.nodes.contains(it)) else { return };
-        if step
-            .delivery
-            .is_some_and(|flight| !flight.message.from.is_node() || !self.nodes.contains(flight.message.from))
-        {
-            self.heard = self.heard | node.into();
+        let is_informed = |peer: ProcessId| !peer.is_node() || !self.searching.contains(peer) || Some(peer) == leader;
+        if !self.heard.contains(node) && step.delivery.is_some_and(|flight| is_informed(flight.message.from)) {
+            self.heard.insert(node);
+            self.connected = now;
         }
         for &note in &step.notes {
             let count = match note {
                 Note::EntriesTruncated { first, last } => last + 1 - first,
                 Note::TransactionsTruncated { count, .. } | Note::RecordsTruncated { count } => count,
+                Note::SessionOpened { .. } | Note::Reconnected { .. } => {
+                    self.connected = now;
+                    continue;
+                }
                 _ => continue,
             };
             self.truncation = self.truncation.or((count > 0).then_some((now, node, count)));
         }
     }
 
-    fn has_rejoined(&self, sim: &dyn Simulation, id: ProcessId, leader: ProcessId) -> bool {
+    /// Whether a searching node has now won, kept its leadership or become a follower.
+    fn has_settled(&mut self, sim: &dyn Simulation, step: &Step, id: ProcessId, current: Option<ProcessId>) -> bool {
         let node = sim.node(id);
-        if id == leader || !self.heard.contains(id) || node.is_leader() {
-            return id == leader;
+        if self.leading.contains(id) {
+            return current == Some(id) && sim.now() >= self.disputed_until && sim.accounts().challenger().is_none();
         }
-        if !sim.has_service() {
-            return node.role() == Role::Follower
-                && node.known_leader() == Some(leader)
-                && node.term() == sim.node(leader).term();
+        if node.is_leader() {
+            self.win = Some((Mark::now(sim), id));
+            return true;
         }
-        match (sim.inspect(id).coordination, sim.service_record()) {
+        if step.process != Some(id) || step.delivery.is_none() || !self.heard.contains(id) {
+            return false;
+        }
+        let (mark, leader) = match (sim.inspect(id).coordination, sim.service_record()) {
             (Some(CoordinationState::Session { sequence, .. }), Some(CoordinationState::Queue { owners, .. })) => {
-                sequence.is_some() && owners.contains(&id)
+                if sequence.is_none() || !owners.iter().skip(1).any(|&owner| owner == id) {
+                    return false;
+                }
+                (self.connected, current)
             }
-            (
-                Some(
-                    CoordinationState::Lease { holder: known, .. } | CoordinationState::Partition { leader: known, .. },
-                ),
-                _,
-            ) => known == Some(leader),
-            _ => node.known_leader() == Some(leader),
-        }
+            (state, _) => match followed_leader(sim, id, state) {
+                None => return false,
+                leader => (Mark::now(sim), leader),
+            },
+        };
+        self.followers.insert(id);
+        self.rejoined = Some(mark);
+        self.leader = leader.map(|leader| (leader, sim.node(leader).term()));
+        true
     }
+}
+
+/// The leader that a node knows of, unless that one has stopped or been replaced.
+fn followed_leader(sim: &dyn Simulation, id: ProcessId, state: Option<CoordinationState>) -> Option<ProcessId> {
+    let node = sim.node(id);
+    let leader = sim.node(match state {
+        Some(CoordinationState::Lease { holder: known, .. } | CoordinationState::Partition { leader: known, .. }) => {
+            known
+        }
+        _ => node.known_leader().filter(|&it| node.role() == Role::Follower && node.term() == sim.node(it).term()),
+    }?);
+    let leads =
+        if sim.has_service() { sim.facts().leader_on_record() == Some(leader.id()) } else { leader.is_leader() };
+    (leads && leader.id() != id && leader.is_up() && leader.standing() != Standing::ReplacedLeader).then(|| leader.id())
 }
 
 fn stranded(sim: &dyn Simulation) -> NodeSet {
@@ -135,7 +181,7 @@ fn stranded(sim: &dyn Simulation) -> NodeSet {
 
 fn has_caught_up(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bool {
     if let Some(replication) = sim.replication() {
-        return node == leader || replication.databases.iter().any(|it| it.node == node && it.streams_from.is_some());
+        return replication.databases.iter().any(|it| it.node == node && it.streams_from.is_some());
     }
     match sim.service_record() {
         Some(CoordinationState::Partition { in_sync, .. }) if !in_sync.contains(&node) => false,

@@ -1,7 +1,9 @@
 //! Who leads after an action, what that leadership rests on, and how much more could fail.
 
+use crate::accounts::algorithms::setting;
+use crate::accounts::failover::highest_id;
 use crate::sim::facts::Standing;
-use crate::sim::{CommitRule, CoordinationState, Node, NodeSet, ProcessId, Simulation, Term};
+use crate::sim::{CommitRule, CoordinationState, Node, NodeSet, ProcessId, Simulation, Value};
 
 /// The algorithm's own rule for carrying on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,7 +31,6 @@ pub enum Basis {
 pub struct Situation {
     /// `None` while a failover is looking for one, and in single-decree Paxos.
     pub leader: Option<ProcessId>,
-    pub term: Option<Term>,
     pub basis: Basis,
     /// `None` unless the nodes replicate writes.
     pub can_commit: Option<bool>,
@@ -40,6 +41,8 @@ pub struct Situation {
     pub successors: NodeSet,
     /// How many of the service's members work together, and how many it has, if it has several and misses some.
     pub service: Option<(usize, usize)>,
+    /// The size of Kafka's ISR and its minimum, if it is below that.
+    pub short_isr: Option<(usize, usize)>,
 }
 
 impl Situation {
@@ -52,13 +55,13 @@ impl Situation {
         };
         Situation {
             leader,
-            term: leader.and_then(|leader| sim.node(leader).term()),
             basis: basis(sim, leader),
             can_commit: sim.facts().writability().map(|it| it.can_commit()),
             voters: sim.members().voters,
             unreached: sim.nodes_where(|node| node.is_up() && !is_reached(node)),
             successors: leader.map(|leader| successors(sim, leader)).unwrap_or_default(),
             service: weakened_service(sim),
+            short_isr: short_isr(sim),
         }
     }
 }
@@ -93,10 +96,6 @@ fn basis(sim: &dyn Simulation, leader: Option<ProcessId>) -> Basis {
     }
 }
 
-fn highest_id(sim: &dyn Simulation, nodes: NodeSet) -> Option<ProcessId> {
-    nodes.nodes().reduce(|best, node| if sim.labels().ids.is_higher(node, best) { node } else { best })
-}
-
 fn successors(sim: &dyn Simulation, leader: ProcessId) -> NodeSet {
     let others = sim.nodes_where(|node| node.id() != leader && sim.facts().can_compete(node.id()));
     if let Some(replication) = sim.replication() {
@@ -120,4 +119,10 @@ fn weakened_service(sim: &dyn Simulation) -> Option<(usize, usize)> {
         None => (topology.servers().filter(works).count(), topology.servers.into()),
     };
     (total > 1 && available < total).then_some((available, total))
+}
+
+fn short_isr(sim: &dyn Simulation) -> Option<(usize, usize)> {
+    let CoordinationState::Partition { in_sync, .. } = sim.service_record()? else { return None };
+    let Value::Count(minimum) = setting(sim, "min_insync")? else { return None };
+    Some((in_sync.len(), minimum as usize)).filter(|(has, needs)| has < needs)
 }

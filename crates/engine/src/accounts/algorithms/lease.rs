@@ -6,7 +6,7 @@ use crate::accounts::failover::{Choice, Failover, Means, Obstacle, PhaseKind, Pr
 use crate::accounts::strategies::{Service, reader};
 use crate::sim::facts::Step;
 use crate::sim::journal::Reader;
-use crate::sim::{Micros, NodeSet, ProcessId, Promotion, Simulation, Value};
+use crate::sim::{DatabaseReplica, Micros, NodeSet, ProcessId, Promotion, Simulation, Value};
 
 impl Explained for crate::protocols::lease::Process {
     fn accounts() -> Box<dyn Reader> {
@@ -86,10 +86,17 @@ fn obstacle(sim: &dyn Simulation, failover: &Failover) -> Option<Obstacle> {
         return Some(Obstacle::LockDelay(delay));
     }
     let state = sim.replication().filter(|_| failover.previous.is_some())?;
-    if state.is_in_failsafe || state.can_promote(sim) {
-        return state.is_in_failsafe.then_some(Obstacle::Failsafe);
+    if state.is_in_failsafe {
+        return Some(Obstacle::Failsafe);
     }
-    let best = state.connected(sim).max_by_key(|replica| (replica.exclusion.is_none(), replica.rank()))?;
+    let standing = |replica: &&DatabaseReplica| (replica.exclusion.is_none(), replica.rank());
+    let best = state.connected(sim).max_by_key(standing)?;
+    if state.can_promote(sim) {
+        let favorites: NodeSet =
+            state.connected(sim).filter(|it| standing(it) == standing(&best)).map(|it| it.node).collect();
+        let has_expired = failover.detection.is_some_and(|it| matches!(it.means, Means::Expired(_)));
+        return (has_expired && (favorites - state.deferring).is_empty()).then_some(Obstacle::Deferred(favorites));
+    }
     let alike = state.connected(sim).filter(|replica| replica.exclusion == best.exclusion);
     Some(match best.exclusion {
         Some(exclusion) => Obstacle::Excluded(alike.map(|replica| replica.node).collect(), exclusion),

@@ -67,7 +67,7 @@ impl Rules {
 }
 
 /// A setting of the service, or else of the first node.
-fn setting(sim: &dyn Simulation, id: &str) -> Option<Value> {
+pub(super) fn setting(sim: &dyn Simulation, id: &str) -> Option<Value> {
     let process = sim.topology().servers().next().unwrap_or(ProcessId::Node(1));
     Some(sim.setting(process, field_by_id(sim.setting_fields(), id)?.key))
 }

@@ -13,6 +13,8 @@ pub struct Win {
     pub choice: Choice,
     /// Whether it already led when the failover began.
     pub was_leading: bool,
+    /// Whether it has led ever since.
+    pub has_led_throughout: bool,
     /// Whether the failover ended because every node followed it, without a win in that step.
     pub(crate) is_survivor: bool,
     /// The nodes that might have won instead. The old leader and its side count only where IDs decide.
@@ -113,7 +115,11 @@ impl Win {
             (Choice::HighestId(_), Some(old)) if higher_ids(sim, old).contains(node) && !failover.is_reunion() => {
                 Faults::of(repairs_since(sim, 0, &|from, _| from == node).all().last())
             }
-            _ => Faults::default(),
+            _ if now.winner.is_none() => Faults::default(),
+            _ => {
+                let returns = |from, to| from == node && (to == node || failover.previous == Some(node));
+                Faults::of(repairs_since(sim, failover.began.at, &returns).all().last())
+            }
         };
         let is_survivor = now.winner.is_none() && !failover.is_reunion();
         let began = failover.began.at;
@@ -125,6 +131,7 @@ impl Win {
             term: sim.node(node).term(),
             choice,
             was_leading,
+            has_led_throughout: failover.has_led_throughout(sim, node),
             is_survivor,
             absent,
             slowed_by: pace::slow_takeover(sim, failover, node),

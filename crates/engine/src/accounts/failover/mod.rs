@@ -220,6 +220,10 @@ impl Failover {
             && self.previous.is_some_and(stays)
     }
 
+    pub(super) fn has_led_throughout(&self, sim: &dyn Simulation, node: ProcessId) -> bool {
+        sim.facts().open_tenures().any(|it| it.process == node && it.from <= self.began.at)
+    }
+
     /// Whether it ended without a win, so that a late timeout can still reopen it.
     pub(super) fn has_survivor(&self) -> bool {
         self.win.as_ref().is_some_and(|win| win.is_survivor)

@@ -57,6 +57,8 @@ pub enum Obstacle {
     LockDelay(Micros),
     /// The primary keeps running without the service, because every member answers it.
     Failsafe,
+    /// The best replicas have answered the old primary's failsafe check, and stay out of the race for one more `ttl`.
+    Deferred(NodeSet),
     /// The partition waits for one of these brokers, because any other may lack committed records.
     Offline(NodeSet),
     /// These replicas are running, but none of them may be promoted. The reason is that of the best one.
@@ -86,6 +88,7 @@ impl Obstacle {
             Obstacle::Circling(_) => "circling",
             Obstacle::LockDelay(_) => "lock_delay",
             Obstacle::Failsafe => "failsafe",
+            Obstacle::Deferred(_) => "failsafe_wait",
             Obstacle::Offline(_) => "offline",
             Obstacle::Excluded(_, Exclusion::NoFailover) => "nofailover",
             Obstacle::Excluded(_, Exclusion::NotSynchronous) => "not_synchronous",

@@ -101,14 +101,14 @@ impl Failover {
 
     fn mark_split_vote(&mut self, sim: &dyn Simulation, term: Option<Term>) {
         let rivals = || self.attempts.iter().filter(|attempt| attempt.term == term);
-        let candidates: NodeSet = rivals().map(|attempt| attempt.node).collect();
+        let candidates: NodeSet = rivals().map(|attempt| attempt.node).filter(|&node| could_win(sim, node)).collect();
         let fell_short = |it: &Attempt| {
             matches!(it.defeat, Some((_, Defeat::Outvoted | Defeat::StaleLog { .. } | Defeat::Refused(..))))
         };
         if candidates.len() < 2 || !rivals().all(fell_short) {
             return;
         }
-        for attempt in self.attempts.iter_mut().filter(|attempt| attempt.term == term) {
+        for attempt in self.attempts.iter_mut().filter(|it| it.term == term && candidates.contains(it.node)) {
             if matches!(attempt.defeat, Some((_, Defeat::Outvoted))) {
                 attempt.defeat = Some((Mark::now(sim), Defeat::SplitVote(candidates)));
             }
@@ -210,9 +210,15 @@ pub fn can_still_win(sim: &dyn Simulation, candidacy: &Candidacy) -> bool {
         && (is_writing(sim, node) || sim.is_quorum(node, possible_votes(sim, candidacy)))
 }
 
-/// A candidate without a quorum was never going to win, so its attempt lasts until the last answer.
+/// Whether `node` reaches a quorum of voters whose logs aren't more up to date than its own.
+fn could_win(sim: &dyn Simulation, node: ProcessId) -> bool {
+    let log_end = |node| sim.inspect(node).log_end.map(|end| (end.term, sim.node(node).log().map(|log| log.len())));
+    let own = log_end(node);
+    sim.is_quorum(node, sim.node(node).connected_nodes().nodes().filter(|&voter| log_end(voter) <= own).collect())
+}
+
+/// The attempt of a candidate that was never going to win lasts until the last answer, which may give the reason.
 fn is_over(sim: &dyn Simulation, candidacy: &Candidacy) -> bool {
-    let node = sim.node(candidacy.node);
-    let is_hopeless = candidacy.is_open && node.is_up() && !node.reaches_quorum();
-    !can_still_win(sim, candidacy) && (!is_hopeless || possible_votes(sim, candidacy) == candidacy.votes)
+    let is_hopeless = || candidacy.is_open && sim.node(candidacy.node).is_up() && !could_win(sim, candidacy.node);
+    !can_still_win(sim, candidacy) && (!is_hopeless() || possible_votes(sim, candidacy) == candidacy.votes)
 }

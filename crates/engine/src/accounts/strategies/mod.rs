@@ -172,9 +172,7 @@ impl<S: Strategy> FailoverReader<S> {
         let Some(node) = now.winner.or(survivor) else { return };
         failover.end_stall(sim);
         failover.close_attempts(sim, node);
-        let has_led_throughout =
-            sim.facts().open_tenures().any(|it| it.process == node && it.from <= failover.began.at);
-        let choice = if now.winner.is_none() && has_led_throughout && !failover.is_reunion() {
+        let choice = if now.winner.is_none() && failover.has_led_throughout(sim, node) && !failover.is_reunion() {
             Some(Choice::Recovered(Faults::of(repairs_since(sim, failover.began.at, &|_, _| true).all().last())))
         } else if rules.counts_votes {
             failover.count_votes(sim, node)

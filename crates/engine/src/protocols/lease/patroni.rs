@@ -32,7 +32,7 @@ pub(super) struct Agent {
     /// Whether this primary passed a failsafe check after its last renewal.
     pub is_in_failsafe: bool,
     /// The local time until which a primary's failsafe request keeps this replica out of the race.
-    failsafe_until: Micros,
+    pub failsafe_until: Micros,
     /// The record that this node last tried to replace with its own.
     pub replaced: Lease,
     /// The replicas that answered in this node's latest race.

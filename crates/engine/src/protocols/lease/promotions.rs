@@ -104,12 +104,17 @@ impl Promotions {
             // They have gone on writing since the last event.
             add_stale_writes(promotions.to_mut(), self.stale_writers, view.now - self.updated_at);
         }
+        let defers = |&node: &ProcessId| {
+            let now = view.kernel.local_now(view.topology.slot(node));
+            candidate(view, node).is_some_and(|one| now < one.agent.failsafe_until)
+        };
         view.settings[0].compare_wal.then(|| Replication {
             primary,
             is_synchronous: lease.standby.is_some(),
             is_strict: view.settings[0].is_strict(),
             has_failsafe: view.settings[0].is_failsafe(),
             is_in_failsafe: primary.and_then(|node| leader(view, node)).is_some_and(|one| one.agent.is_in_failsafe),
+            deferring: view.topology.nodes().filter(defers).collect(),
             has_kept_key: primary
                 .and_then(|node| leader(view, node))
                 .is_some_and(|one| one.is_own(&one.agent.replaced)),

@@ -4,7 +4,7 @@ use super::availability::Availability;
 use super::step::Step;
 use super::transitions::TransitionTracker;
 use super::writability::WriteOutages;
-use super::{Candidacies, Commits, Elections, Facts, StepDown};
+use super::{Candidacies, Commits, Elections, Facts, Lendable, StepDown};
 use crate::sim::cluster::term_and_role::{Role, RoleState};
 use crate::sim::journal::{Journal, Reader};
 use crate::sim::network::message::MessageKind;
@@ -59,7 +59,7 @@ impl<'a> Facts<'a> {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecordedFacts {
     pub(in crate::sim) availability: Availability,
-    pub(in crate::sim) write_outages: WriteOutages,
+    pub(in crate::sim) write_outages: Lendable<WriteOutages>,
     pub(in crate::sim) journal: Journal,
     pub(crate) reader: Option<Box<dyn Reader>>,
     /// Whether the reader wants to see routine steps too.
@@ -71,7 +71,7 @@ pub(crate) struct RecordedFacts {
     candidacies: Candidacies,
     candidate_transitions: u64,
     pub(super) step_downs: Vec<StepDown>,
-    pub(in crate::sim) transitions: Option<Box<TransitionTracker>>,
+    pub(in crate::sim) transitions: Lendable<Option<Box<TransitionTracker>>>,
     pub(in crate::sim) commits: Commits,
     violations: Vec<InvariantStatus>,
     pub(crate) step: Step,

@@ -26,7 +26,8 @@ impl Kernel {
         if !self.history.is_enabled() {
             return;
         }
-        let previous = self.facts.journal.configured_by.insert(key, self.current_action()).flatten();
+        let action = self.current_action();
+        let previous = self.facts.journal.configured_by.insert(key, action).flatten();
         if !self.facts.journal.configured_by.values().any(|it| *it == previous) {
             self.journal_reversal(previous);
         }

@@ -43,20 +43,20 @@ impl<P: Protocol> World<P> {
     #[inline(never)]
     fn record_facts(&mut self, is_eventful: bool) {
         if is_eventful {
-            let mut facts = std::mem::take(&mut self.kernel.facts);
+            let mut facts = self.kernel.facts.lend();
             facts.update(self);
-            self.kernel.facts = facts;
+            self.kernel.facts.restore(facts);
         }
         let is_watched = is_eventful || self.kernel.facts.is_attentive();
         if is_watched && self.replicates_writes() {
-            let mut outages = std::mem::take(&mut self.kernel.facts.write_outages);
+            let mut outages = self.kernel.facts.write_outages.lend();
             outages.update(self);
-            self.kernel.facts.write_outages = outages;
+            self.kernel.facts.write_outages.restore(outages);
         }
         if self.kernel.tracks_transitions {
-            let mut transitions = self.kernel.facts.transitions.take().unwrap_or_default();
+            let mut transitions = self.kernel.facts.transitions.lend().unwrap_or_default();
             transitions.update(self);
-            self.kernel.facts.transitions = Some(transitions);
+            self.kernel.facts.transitions.restore(Some(transitions));
         }
         if let Some(new_reader) = self.new_reader.filter(|_| is_watched) {
             let mut reader = self.kernel.facts.reader.take().unwrap_or_else(new_reader);

@@ -2,6 +2,8 @@
 
 use crate::failover::helpers::{assert_in_order, words};
 use conclave_engine::playback::player::Player;
+use conclave_engine::sim::faults::descriptions::ACTIONS;
+use conclave_engine::sim::{Fault, LinkConfig, MILLISECOND, MessageSelector, NodeSet, ProcessId, ShortText, Target};
 use conclave_text::answers::{answer, earlier_accounts};
 use conclave_text::failover::Row;
 
@@ -60,4 +62,46 @@ pub fn assert_short(player: &Player) {
         let times = text.split([' ', '.', ',', ':']).filter(|word| ["ms", "s", "min"].contains(word)).count();
         assert!(times <= 1, "{}", context());
     }
+}
+
+/// Every action that a menu or a script offers, except those that only choose the next event in Step by step.
+pub fn menu_actions() -> Vec<Fault> {
+    let is_step = |fault: &Fault| matches!(fault, Fault::Hold(_) | Fault::Expire(_) | Fault::Flush(_));
+    ACTIONS.iter().map(|it| it.fault.clone()).filter(|fault| !is_step(fault)).collect()
+}
+
+/// The action that `template` stands for, aimed at `node`, and the fault that it repairs.
+pub fn aim(template: &Fault, node: ProcessId, peer: ProcessId) -> (Option<Fault>, Fault) {
+    let [target, to] = [node, peer].map(Target::Process);
+    let cut = Fault::CutLink { from: target, to, both: true };
+    let messages = MessageSelector::All { kind: None, from: Some(target), to: None };
+    let action = match template.with_target(target) {
+        Fault::CutLink { .. } => cut.clone(),
+        Fault::HealLink { .. } => Fault::HealLink { from: target, to, both: true },
+        Fault::Partition(_) => Fault::Partition(vec![Vec::new(), vec![target]]),
+        Fault::ConfigureLink { .. } => Fault::ConfigureLink {
+            from: target,
+            to,
+            both: true,
+            config: LinkConfig { latency: None, loss: Some(100_000) },
+        },
+        Fault::Drop(_) => Fault::Drop(messages),
+        Fault::Delay(..) => Fault::Delay(messages, 20 * MILLISECOND),
+        Fault::Write(_, to) => Fault::Write(ShortText::new("x=1").unwrap(), to),
+        Fault::ChangeMember(change, ..) => Fault::ChangeMember(change, target, Target::Leader),
+        Fault::SetVoters(change, ..) => Fault::SetVoters(change, NodeSet::up_to(5) - node.into(), Target::Leader),
+        action => action,
+    };
+    let fault = match action {
+        Fault::Restart(_) => Some(Fault::Crash(target)),
+        Fault::Resume(..) => Some(Fault::Pause(target)),
+        Fault::Rejoin(_) | Fault::Heal => Some(Fault::Isolate(target)),
+        Fault::HealLink { .. } => Some(cut),
+        _ => None,
+    };
+    (fault, action)
+}
+
+pub fn advance_timeouts(player: &mut Player, count: u64) {
+    player.advance(count * player.sim().failover_rules().timeout);
 }

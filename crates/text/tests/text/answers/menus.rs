@@ -1,49 +1,10 @@
 //! Tries every action that a menu or a script offers, on every algorithm.
 
-use super::helpers::{CLUSTERS, assert_short, earlier, story};
+use super::helpers::{CLUSTERS, advance_timeouts, aim, assert_short, earlier, menu_actions, story};
 use crate::failover::helpers::{play, words};
 use conclave_engine::playback::player::Player;
-use conclave_engine::sim::faults::descriptions::ACTIONS;
-use conclave_engine::sim::{
-    Fault, LinkConfig, MILLISECOND, MessageSelector, NodeSet, ProcessId, ResumeOrder, SECOND, ShortText, Target,
-};
+use conclave_engine::sim::{Fault, ProcessId, ResumeOrder, SECOND, Target};
 use conclave_text::describe_refusal;
-
-/// The action that `template` stands for, aimed at `node`, and the fault that it repairs.
-fn aim(template: &Fault, node: ProcessId, peer: ProcessId) -> (Option<Fault>, Fault) {
-    let [target, to] = [node, peer].map(Target::Process);
-    let cut = Fault::CutLink { from: target, to, both: true };
-    let messages = MessageSelector::All { kind: None, from: Some(target), to: None };
-    let action = match template.with_target(target) {
-        Fault::CutLink { .. } => cut.clone(),
-        Fault::HealLink { .. } => Fault::HealLink { from: target, to, both: true },
-        Fault::Partition(_) => Fault::Partition(vec![Vec::new(), vec![target]]),
-        Fault::ConfigureLink { .. } => Fault::ConfigureLink {
-            from: target,
-            to,
-            both: true,
-            config: LinkConfig { latency: None, loss: Some(100_000) },
-        },
-        Fault::Drop(_) => Fault::Drop(messages),
-        Fault::Delay(..) => Fault::Delay(messages, 20 * MILLISECOND),
-        Fault::Write(_, to) => Fault::Write(ShortText::new("x=1").unwrap(), to),
-        Fault::ChangeMember(change, ..) => Fault::ChangeMember(change, target, Target::Leader),
-        Fault::SetVoters(change, ..) => Fault::SetVoters(change, NodeSet::up_to(5) - node.into(), Target::Leader),
-        action => action,
-    };
-    let fault = match action {
-        Fault::Restart(_) => Some(Fault::Crash(target)),
-        Fault::Resume(..) => Some(Fault::Pause(target)),
-        Fault::Rejoin(_) | Fault::Heal => Some(Fault::Isolate(target)),
-        Fault::HealLink { .. } => Some(cut),
-        _ => None,
-    };
-    (fault, action)
-}
-
-fn advance_timeouts(player: &mut Player, count: u64) {
-    player.advance(count * player.sim().failover_rules().timeout);
-}
 
 /// Everything on screen that tells what the user did.
 fn screen(player: &Player) -> String {
@@ -85,12 +46,10 @@ fn try_action(cluster: &str, template: &Fault, is_on_leader: bool) {
 
 #[test]
 fn the_story_answers_every_action_on_every_algorithm() {
-    // These only choose the next event, and Step by step explains them.
-    let is_step = |fault: &Fault| matches!(fault, Fault::Hold(_) | Fault::Expire(_) | Fault::Flush(_));
     for cluster in CLUSTERS {
-        for template in ACTIONS.iter().filter(|it| !is_step(&it.fault)) {
-            try_action(cluster, &template.fault, true);
-            try_action(cluster, &template.fault, false);
+        for template in menu_actions() {
+            try_action(cluster, &template, true);
+            try_action(cluster, &template, false);
         }
     }
 }

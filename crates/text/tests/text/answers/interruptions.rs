@@ -1,0 +1,96 @@
+//! Repairs in the middle of a failover, and reasons that have to be the deciding ones.
+
+use super::helpers::{assert_story, earlier, story};
+use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
+use conclave_text::{Topic, describe_event};
+
+#[test]
+fn a_restarted_leader_that_wins_again_did_not_stay_the_leader() {
+    let player = play("bully", "at: 2s, crash: N5; at: 2380ms, restart: N5", 5);
+    assert_story(&player, &["N5 came back and won again", "N5 won at once. It has the highest ID."]);
+    assert_eq!(earlier(&player), ["The scenario crashed leader N5. N5 won again."]);
+    assert_tells(&player, &["N5 won", "The scenario restarted N5, so N5 could take part again"]);
+}
+
+#[test]
+fn a_client_reaches_zookeeper_before_there_is_a_leader() {
+    let player = play("zookeeper, first_leader: N1", "at: 4s, crash: N1; at: 4400ms, restart: N1", 8);
+    assert_story(&player, &["N1 rejoined", "N1 reached ZooKeeper after 9"]);
+    assert_eq!(earlier(&player), ["The scenario crashed leader N1. N3 took over."]);
+}
+
+#[test]
+fn a_heal_during_a_failover_says_what_became_of_the_old_leader() {
+    let raft = play("raft, seed: 505", "at: 5s, isolate: 3; at: 5087952us, heal: true", 16);
+    assert_story(&raft, &["N3 rejoined", "N3 stepped down after", "term 2"]);
+    let zab = play("zab, seed: 503", "at: 5s, isolate: 5; at: 6222045us, heal: true", 16);
+    assert_story(&zab, &["N5 came back and won again", "N5 won after 394 ms"]);
+}
+
+#[test]
+fn a_ring_says_why_the_highest_id_follows() {
+    let player = play("ring", "at: 3s, crash: N5; at: 9s, restart: N5", 12);
+    assert_story(&player, &["N5 rejoined", "N5 has a higher ID than N4, but starts no election"]);
+}
+
+#[test]
+fn a_fault_is_not_called_survived_if_the_next_action_came_first() {
+    let player = play("raft, first_leader: N1", "at: 2s, cut: {from: 1, to: 2}; at: 2010ms, pause: 3", 3);
+    assert!(earlier(&player)[0].ends_with("N1 still led."), "{:?}", earlier(&player));
+}
+
+#[test]
+fn candidates_with_stale_logs_do_not_split_a_vote() {
+    let cluster = "raft, settings: {election_timeout: [400ms, 500ms]}, network: {latency: 10ms}, \
+        links: [{from: 4, to: 5, latency: 5ms}], initial: {1: {term: 2, log: [1, 2], down: true}, \
+        2: {term: 2, log: [1, 2], down: true}, 3: {term: 2, log: [1, 2]}, 4: {term: 2, log: [1]}, 5: {term: 2, log: [1]}}";
+    let player = play(cluster, "at: 100ms, timeout_now: 4; at: 100ms, timeout_now: 5; at: 300ms, timeout_now: 3", 1);
+    assert_tells(&player, &["N3 refused, because N4's log ends in an older term", "N3 won term 4"]);
+    assert!(!full_text(&latest(&player)).contains("split"));
+}
+
+#[test]
+fn the_wait_after_a_failsafe_check_has_its_own_name() {
+    let cluster = "lease, nodes: 3, regions: {west: [N1], mid: [N2], east: [N3, S1]}, first_leader: N1, \
+        settings: {preset: patroni, failsafe_mode: true}";
+    let player = play(cluster, "at: 35s, cut: {from: west, to: east}", 120);
+    assert_tells(&player, &["No takeover was possible for 30", "N2 answered N1's failsafe check", "N2 was promoted"]);
+    assert!(latest(&player).describe_phases().contains("Waiting out the failsafe check: 30"));
+}
+
+#[test]
+fn the_last_replica_has_nobody_to_hand_over_to() {
+    let script = "at: 10s, crash: 2; at: 10s, crash: 3; at: 45s, step_down: 1; at: 50s, crash: 1; at: 100s, restart: 1";
+    let player = play("kafka, nodes: 3, settings: {preset: kafka_zookeeper}", script, 130);
+    assert_tells(&player, &["N1 had no successor to hand over to", "No takeover was possible for 55 s"]);
+}
+
+#[test]
+fn a_hidden_record_is_traced_to_the_minimum_isr() {
+    let script = "at: 10s, crash: 2; at: 10s, crash: 3; at: 30s, request: x=1; at: 32s, read: x";
+    let player = play("kafka, nodes: 3, settings: {preset: kafka_4, min_insync: 2, acks_all: false}", script, 35);
+    assert_story(&player, &["With an ISR of 1 and min.insync.replicas at 2", "N1 returned no value"]);
+}
+
+#[test]
+fn a_proposer_says_why_it_proposed_another_value() {
+    let cluster = "paxos, settings: {preset: single_decree}, initial: {1: {used: 7}, \
+        3: {promised: [6, 5], accepted: {'1': [[6, 5], milk]}}, 4: {down: true}, 5: {down: true}}";
+    let player = play(cluster, "at: 10ms, request: juice, to: 1", 1);
+    assert_story(&player, &["N1 proposed “milk” instead. A promise reported", "A different value was chosen"]);
+}
+
+#[test]
+fn an_outage_that_includes_the_startup_says_so() {
+    let first_win = play("raft", "", 2).sim().facts().tenures()[0].from;
+    let player = play("raft", &format!("at: {}us, crash: leader", first_win + 1), 3);
+    assert!(story(&player).contains("counting the outage just before"), "{}", story(&player));
+}
+
+#[test]
+fn the_event_list_shows_when_the_controller_noticed() {
+    let player = play("kafka", "at: 3s, crash: leader", 9);
+    let noticed = player.sim().accounts().latest_failover().unwrap().detection.unwrap().mark;
+    let line = describe_event(&words(&player), player.sim(), player.sim().history().event(noticed.event).unwrap());
+    assert_eq!((line.topic, line.routine, line.text.as_str()), (Topic::Leadership, false, "N1's session expired."));
+}
