@@ -30,6 +30,7 @@ diagnosis-silence =
         [true] übernahm { $to }
        *[false] hatte { $to } übernommen
     }.
+diagnosis-gap = { $who } protokollierte von { $at } bis { $until } nichts.
 diagnosis-lock-vacant-by = { $at }: Der Leader-Lock, den { $who } gehalten hatte, war spätestens jetzt frei.
 diagnosis-lock-moved-by = { $at }: { $who } hielt den Leader-Lock nicht mehr.
 diagnosis-election = { $who } wurde um { $at } zum { $role } gewählt. Wahrscheinliche Ursache: { $cause }.
@@ -103,6 +104,7 @@ diagnosis-cause-dns = fehlgeschlagene DNS-Abfragen
 diagnosis-cause-unreachable-peers = nicht erreichbare Mitglieder
 diagnosis-cause-lost-quorum = Verlust des Quorums
 diagnosis-cause-lease-renewal = eine fehlgeschlagene Lease-Verlängerung
+diagnosis-cause-failsafe-check = eine fehlgeschlagene Failsafe-Prüfung
 diagnosis-cause-store-unreachable = fehlgeschlagene Lease-Anfragen
 diagnosis-cause-session-expired = eine abgelaufene ZooKeeper-Session
 diagnosis-cause-session-timeout = ein Timeout der Verbindung zu ZooKeeper
@@ -275,6 +277,8 @@ diagnosis-notice-rejoining-unknown =
        *[false] Conclave fand keine Zeile, in der dieses Mitglied wieder einem Leader folgt. Die anderen hatten aber möglicherweise weiter einen Leader.
     }
 diagnosis-notice-leader-timed-out = { $who } wartete { $when } vergeblich auf seinen Leader und folgte ihm danach nicht mehr. Möglich sind ein Ausfall des Hosts, eine Pause und eine Netzwerkpartition.
+diagnosis-notice-join-timed-out = { $who } erreichte { $when } den Timeout, noch während des Beitritts zu einem neu gewählten Leader. Dieser darf höchstens tickTime × initLimit dauern.
+diagnosis-notice-failsafe-unanswered = { $who } erreichte den Lock-Dienst nicht, und die Failsafe-Prüfung blieb { $when } ohne Antwort von { $names }. Im Failsafe-Modus behält ein Primary seine Rolle nur, wenn alle Mitglieder antworten.
 diagnosis-notice-follower-lost = Der Leader { $who } wartete { $when } vergeblich auf einen Follower oder Observer. Deshalb allein tritt ein Leader nicht zurück.
 diagnosis-notice-store-failed = Anfragen von { $who } an { $store } schlugen { $when } fehl ({ $error }). Ein Leader, der seinen Lock oder seine Lease nicht verlängern kann, muss zurücktreten.
 diagnosis-notice-master-restarted = { $who } bemerkte { $when }, dass der Master { $names } neu gestartet war (+reboot). Ein schneller Neustart löst standardmäßig keinen Failover aus, und ein Master ohne Persistenz kommt leer zurück.

@@ -30,6 +30,7 @@ diagnosis-silence =
         [true] took over { $duration } into that silence
        *[false] had taken over { $duration } into that silence
     }.
+diagnosis-gap = { $who } logged nothing from { $at } until { $until }.
 diagnosis-lock-vacant-by = { $at }: The leader lock that { $who } had held was vacant by this time.
 diagnosis-lock-moved-by = { $at }: { $who } no longer held the leader lock.
 diagnosis-election = { $who } was elected { $role } at { $at }. Likely cause: { $cause }.
@@ -103,6 +104,7 @@ diagnosis-cause-dns = failed DNS lookups
 diagnosis-cause-unreachable-peers = unreachable peers
 diagnosis-cause-lost-quorum = loss of quorum
 diagnosis-cause-lease-renewal = a failed lease renewal
+diagnosis-cause-failsafe-check = a failed failsafe check
 diagnosis-cause-store-unreachable = failed requests for the lease
 diagnosis-cause-session-expired = an expired ZooKeeper session
 diagnosis-cause-session-timeout = a ZooKeeper connection timeout
@@ -276,6 +278,8 @@ diagnosis-notice-rejoining-unknown =
        *[false] Conclave found no line that shows it rejoining, but the other members may still have had a leader.
     }
 diagnosis-notice-leader-timed-out = { $who } timed out waiting for its leader { $when } and stopped following it. The cause could be a host failure, a pause or a network partition.
+diagnosis-notice-join-timed-out = { $who } timed out { $when } while it was still joining a newly elected leader, which may take at most tickTime × initLimit.
+diagnosis-notice-failsafe-unanswered = { $who } couldn't reach the lock service, and its failsafe check got no answer from { $names } { $when }. A primary keeps its role in failsafe mode only if every member answers.
 diagnosis-notice-follower-lost = The leader, { $who }, timed out waiting for a follower or an observer { $when }. That alone doesn't make a leader step down.
 diagnosis-notice-store-failed = Requests from { $who } to { $store } failed { $when } ({ $error }). A leader that can't renew its lock or lease has to step down.
 diagnosis-notice-master-restarted = { $who } noticed { $when } that the master { $names } had restarted (+reboot). By default, a quick restart triggers no failover, and a master without persistence comes back empty.

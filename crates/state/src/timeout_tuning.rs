@@ -104,17 +104,19 @@ pub fn replay(original: &Recording, source: Option<&Source>, timeout: &Timeout, 
         let gap = action.at.saturating_sub(before.now());
         before.advance(gap);
         after.advance(gap);
+        if let Some(node @ ProcessId::Node(_)) = action.fault.target().and_then(|target| before.sim().resolve(target)) {
+            let is_leader = settled_leader(before.sim()) == Some(node);
+            let stand_in = stand_ins[before.sim().topology().slot(node)];
+            let target = |sim: &dyn Simulation| if is_leader { settled_leader(sim) } else { Some(stand_in) };
+            for is_aimed_at in AIMS.iter().filter(|is_aimed_at| is_aimed_at(before.sim(), node)) {
+                wait_until(&mut after, timeout, &|sim| target(sim).is_some_and(|node| is_aimed_at(sim, node)));
+            }
+        }
         if let Some(old) = settled_leader(before.sim())
             && let Some(new) = wait_for_leader(&mut after, timeout)
         {
             let position = stand_ins.iter().position(|&node| node == new)?;
             stand_ins.swap(before.sim().topology().slot(old), position);
-        }
-        if let Some(node @ ProcessId::Node(_)) = action.fault.target().and_then(|target| before.sim().resolve(target)) {
-            let stand_in = stand_ins[before.sim().topology().slot(node)];
-            for is_aimed_at in AIMS.iter().filter(|is_aimed_at| is_aimed_at(before.sim(), node)) {
-                wait_until(&mut after, timeout, &|sim| is_aimed_at(sim, stand_in));
-            }
         }
         let failovers = before.sim().accounts().failovers().len();
         before.apply_action(action.fault.clone());

@@ -107,7 +107,10 @@ fn declared_failure(sources: &[LogSource], events: &[LogEvent], report: &LogEven
         }
         _ => None,
     };
-    let at = report.at - symptom.duration.unwrap_or(0);
+    // A loss before the first line that names the leader would belong to no tenure.
+    let sighting = events.iter().find(|event| matches!(event.kind, Kind::SawLeader { leader, .. } if leader == peer));
+    let known_since = sighting.map(|event| event.at + 1).filter(|&at| at <= report.at);
+    let at = known_since.unwrap_or(LogTime::MIN).max(report.at - symptom.duration.unwrap_or(0));
     let closed = symptom.kind == SymptomKind::PeerFailed { is_refused: true };
     (former_leader == Some(peer)).then(|| LogEvent { at, kind: Kind::LostPeer { peer, closed }, ..report.clone() })
 }

@@ -127,7 +127,10 @@ fn notice_advice(notice: Notice) -> &'static [Advice] {
         Notice::Sealed | Notice::Uninitialized => &[Advice::Seal],
         Notice::StorageFailed | Notice::UnknownCandidate => &[Members],
         Notice::Unlisted | Notice::DuplicateId | Notice::VoterKeyMismatch => &[Addresses, Members],
-        Notice::NoFollowers | Notice::FollowerLost | Notice::LeaderTimedOut => &[Members, Network, Timeout],
+        Notice::FailsafeUnanswered => &[Members, Network, StoreHealth],
+        Notice::NoFollowers | Notice::JoinTimedOut | Notice::FollowerLost | Notice::LeaderTimedOut => {
+            &[Members, Network, Timeout]
+        }
         Notice::SwitchoverRefused => &[Members, Eligibility],
         Notice::SyncFailed { .. } => &[Eligibility, Members],
         Notice::Busy(_) => &[Members],

@@ -9,7 +9,7 @@ use crate::analyze::{
     unrecovered_losses,
 };
 use crate::line_ref::LineRef;
-use crate::parse::{Failure, LeaderKind, LogEvent, LogEventKind, MemberId, Quirk, Symptom, SymptomKind};
+use crate::parse::{Failure, LeaderKind, LogEvent, LogEventKind, MemberId, Notice, Quirk, Symptom, SymptomKind};
 use crate::time::{LogTime, SECOND};
 
 /// How long before and after a leader change connection errors count. Systems repeat them only every few seconds.
@@ -253,6 +253,11 @@ impl Change<'_> {
         let (failure, failure_line) = self.store_failure().unzip();
         if let Some(expiry) = self.own_line(SymptomKind::SessionExpired) {
             return Some((Cause::SessionExpired, [expiry.line].into_iter().chain(failure_line).collect()));
+        }
+        let is_unanswered = |member, notice| (member, notice) == (self.leader, Notice::FailsafeUnanswered);
+        if let Some(stated) = self.evidence.stated(self.since, self.at, is_unanswered).pop() {
+            let lines = stated.lines.iter().copied().chain(failure_line).collect();
+            return Some((Cause::Stated(stated), lines));
         }
         // A leader that resumes from a pause also fails to renew its lease, but only because it has expired by then.
         let renewal = self.own_line(SymptomKind::RenewalFailed).filter(|event| event.at <= self.at + SLACK);

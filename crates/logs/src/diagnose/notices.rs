@@ -115,7 +115,8 @@ pub(super) fn notice_id(notice: Notice) -> &'static str {
         Notice::StaleIsr | Notice::StaleController => "stale_metadata",
         Notice::BrokerLost | Notice::ClusterDown => "peer_lost",
         Notice::InMinority => "lost_quorum",
-        Notice::NoFollowers => "no_leader_contact",
+        Notice::NoFollowers | Notice::JoinTimedOut => "no_leader_contact",
+        Notice::FailsafeUnanswered => "failsafe_check",
         Notice::UnattributedStoreFailure(_) => "store_unreachable",
         Notice::NotActive => "slow_member",
         Notice::FailoverStarted { .. } | Notice::VotesGranted { .. } | Notice::VotesDenied => "failover_started",
@@ -412,7 +413,8 @@ fn supersedes(notice: Notice, other: Notice) -> bool {
             | (Notice::PromotionBarred(_), Notice::NotHealthiest)
             | (Notice::DatabaseFailed | Notice::DataMissing { .. }, Notice::LockReleased)
             | (Notice::Failsafe, Notice::StoreFailed(_))
-            | (Notice::LeaderTimedOut, Notice::StoppedFollowing)
+            | (Notice::FailsafeUnanswered, Notice::RenewalFailed | Notice::StoreFailed(_))
+            | (Notice::LeaderTimedOut | Notice::JoinTimedOut, Notice::StoppedFollowing)
             | (Notice::NodeFailed | Notice::InMinority, Notice::ClusterDown)
             | (Notice::Failsafe | Notice::StoreFailed(_), Notice::UnattributedStoreFailure(_))
     )

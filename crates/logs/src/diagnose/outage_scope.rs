@@ -64,5 +64,11 @@ pub fn affected_minority(log: &ClusterLog, outages: &Outages, finding: &Finding)
         let logs = known.iter().filter(|&&id| log.has_log(id)).count();
         (logs >= MIN_MEMBERS || logs > 1 && affected.len() > 1) && logs + 1 >= known.len()
     };
+    // These members had no leader either, but their lines don't show how large the cluster is.
+    let symptoms = log.symptoms.iter().filter(|event| (finding.at..=middle).contains(&event.at));
+    let is_looking =
+        |kind| matches!(kind, LogEventKind::Symptom(symptom) if symptom.kind == SymptomKind::ElectionFailed);
+    affected
+        .extend(symptoms.filter(|event| is_looking(event.kind) && log.system.uses_quorum).map(|event| event.member));
     (!covers_cluster).then_some(affected)
 }

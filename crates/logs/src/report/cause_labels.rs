@@ -25,6 +25,7 @@ pub(super) fn cause_label(id: &str) -> &'static str {
         "unreachable_peers" => t!("diagnosis-cause-unreachable-peers"),
         "lost_quorum" => t!("diagnosis-cause-lost-quorum"),
         "lease_renewal" => t!("diagnosis-cause-lease-renewal"),
+        "failsafe_check" => t!("diagnosis-cause-failsafe-check"),
         "store_unreachable" => t!("diagnosis-cause-store-unreachable"),
         "session_expired" => t!("diagnosis-cause-session-expired"),
         "session_timeout" => t!("diagnosis-cause-session-timeout"),

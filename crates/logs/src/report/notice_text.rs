@@ -41,6 +41,8 @@ impl Reporter<'_> {
             }
             Notice::StoppedFollowing => self.describe_lost_leader(stated),
             Notice::LeaderTimedOut => t!("diagnosis-notice-leader-timed-out", who, when),
+            Notice::JoinTimedOut => t!("diagnosis-notice-join-timed-out", who, when),
+            Notice::FailsafeUnanswered => t!("diagnosis-notice-failsafe-unanswered", who, when, names),
             Notice::FollowerLost => t!("diagnosis-notice-follower-lost", who, when),
             Notice::FollowerUnreachable(failure) => {
                 t!(
@@ -279,6 +281,7 @@ impl Reporter<'_> {
             Notice::StoreFailed(Failure::Throttled) | Notice::UnattributedStoreFailure(Failure::Throttled) => {
                 return None;
             }
+            Notice::FailsafeUnanswered => self.request_logs(stated.peers.clone()),
             Notice::Behind | Notice::SlowRequest => about(t!("diagnosis-missing-host", who)),
             Notice::RenewalFailed | Notice::StoreFailed(_) => {
                 LogRequest::general(t!("diagnosis-missing-store", store = self.vocab.store))

@@ -11,6 +11,9 @@ use crate::time::{LogTime, SECOND};
 use conclave_text::messages::log_report;
 use conclave_text::t;
 
+/// A gap in a log counts if it is this many times as long as any later one.
+const MIN_MISSED_CYCLES: LogTime = 3;
+
 impl Reporter<'_> {
     /// Describes the longest overlap of two leaders in a system that should have one. The replaced leader must have
     /// acted as leader during the overlap.
@@ -64,9 +67,25 @@ impl Reporter<'_> {
         let is_silent = self.findings.first().is_some_and(|main| matches!(main.cause, Cause::FellSilent(_)));
         if self.log.system.has(Quirk::ManagesDatabase) && !is_silent {
             let advice = t!("diagnosis-check-diverged-writes", who = self.name(replaced.leader));
-            statement.extend([Statement::new(advice, [])]);
+            statement.extend(
+                self.describe_missed_cycles(replaced, successor).into_iter().chain([Statement::new(advice, [])]),
+            );
         }
         Some(statement)
+    }
+
+    /// Says that the `replaced` leader, which logs every cycle, logged nothing while its `successor` took over.
+    fn describe_missed_cycles(&self, replaced: &Tenure, successor: &Tenure) -> Option<Statement> {
+        let (log, leader, replaced_at) = (self.log, replaced.leader, successor.from?);
+        let from = log.line_before(leader, replaced_at).filter(|&from| log.omission_at(leader, from).is_none())?;
+        let until = log.line_after(leader, from)?;
+        let cycle = log.lines_between(leader, until, log.last).windows(2).map(|pair| pair[1] - pair[0]).max()?;
+        if until - from < MIN_MISSED_CYCLES * cycle.max(SECOND) {
+            return None;
+        }
+        let text =
+            t!("diagnosis-gap", who = self.name(leader), at = self.format_time(from), until = self.format_time(until));
+        Some(Statement::new(text, [from, until].into_iter().filter_map(|at| log.line_at(leader, at))))
     }
 
     /// Whether the Redis master that reappears in `stale` was partitioned, and so kept serving when `successor` took over.

@@ -67,7 +67,9 @@ fn no_timeout_cures_a_pause_just_before_a_write() {
     run.pause_before_write(leader);
     run.seek(run.now() + 3 * SECOND);
     run.apply_action(Fault::Resume(Target::Process(leader), ResumeOrder::TimersFirst));
-    for timeout in Timeout::of(run.sim()).unwrap().choices(&run.recording().scenario) {
+    let choices = Timeout::of(run.sim()).unwrap().choices(&run.recording().scenario);
+    // With a shorter timeout, no leader lasts long enough to write.
+    for timeout in choices.into_iter().filter(|it| it.range.0 > 100 * MILLISECOND) {
         let recording = replay(run.recording(), None, &timeout, 0).unwrap().recording;
         let end = recording.actions[1].at + SECOND;
         let mut player = Player::without_timeline(recording).unwrap();

@@ -23,7 +23,7 @@ pub fn conclusion([left, right]: &[Side; 2]) -> String {
         (false, false) => t!("compare-cause-one-stale-leader", name = name_of(a.seats_sold_twice > 0)),
         (is_left, _) if a.rejected + b.rejected == 0 => t!("compare-cause-fence-unused", name = name_of(is_left)),
         _ if a.seats_sold_twice + b.seats_sold_twice == 0 => {
-            t!("compare-cause-one-fenced-safe", name = name_of(a.is_fenced), other = name_of(b.is_fenced))
+            t!("compare-cause-one-fenced-safe", name = name_of(a.is_fenced), other = name_of(!a.is_fenced))
         }
         (is_left, _) => t!("compare-cause-fencing-differs", name = name_of(is_left)),
     };

@@ -181,6 +181,8 @@ fn fencing_gets_credit_only_where_it_rejected_a_write() {
     };
     let unused = conclusion(&[side("zab", FencingMode::On), side("raft", FencingMode::Off)]);
     assert!(unused.starts_with("Only the store in zab checks fencing tokens, but it hasn't had to"), "{unused}");
+    let safe = conclusion(&[side("raft", FencingMode::On), side("zab", FencingMode::Off)]);
+    assert!(safe.contains("In zab, no seat was sold twice even without it") && !safe.contains("difference"), "{safe}");
     let one = conclusion(&[side("zab", FencingMode::On), side("raft", FencingMode::On)]);
     assert!(one.starts_with("The token check protects the store in raft. In zab, it hasn't had to"), "{one}");
 }

@@ -2,7 +2,7 @@
 
 use super::{Explained, Rules, Waited, is_on, setting};
 use crate::accounts::blame::{Blame, Wait};
-use crate::accounts::failover::{Choice, Failover, Means, Obstacle, PhaseKind, Problem, Silence};
+use crate::accounts::failover::{Choice, Failover, Means, Obstacle, PhaseKind, Problem, Silence, Stall};
 use crate::accounts::strategies::{Service, reader};
 use crate::sim::facts::Step;
 use crate::sim::journal::Reader;
@@ -27,6 +27,14 @@ fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, silent: NodeSet)
     let node = step.process.filter(|&node| !sim.node(node).is_leader())?;
     if step.is_timer(sim, "status") {
         return Some((PhaseKind::Unanswered(silent), step.timer_set.at));
+    }
+    // A replica notices that it may compete again only in its next cycle.
+    if let Some(&Stall { obstacle: Obstacle::Deferred(nodes), ended: Some(ended), .. }) = failover.stalls.last()
+        && nodes.contains(node)
+        && step.sent.iter().any(|&(.., to)| to.is_node())
+        && step.delivery.is_some_and(|it| !it.message.from.is_node())
+    {
+        return Some((PhaseKind::Poll, ended.at));
     }
     failover.detection.filter(|it| it.mark.at == sim.now() && it.process == node)?;
     if failover.cause.problem == Problem::Handover && is_on(sim, "compare_wal") {

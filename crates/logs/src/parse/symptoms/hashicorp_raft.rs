@@ -136,8 +136,18 @@ pub const PATTERNS: &[Pattern] = &[
 
 fn emit_peer_failed(cx: &mut ParseContext, [name, ..]: Captures) {
     if let Some(name) = gossip_name(cx, name) {
-        let peer = Some(cx.names.intern(name));
-        cx.emit(LogEventKind::Symptom(Symptom { kind: GOSSIP_FAILURE, peer, duration: Some(GOSSIP_DELAY) }));
+        let peer = cx.names.intern(name);
+        // Gossip gives only the IP address, and Raft adds Consul's port. Local test clusters share one address.
+        let message = cx.line.message();
+        let address = message.rsplit(' ').next().filter(|address| !address.starts_with("127."));
+        if let Some(server) = address.and_then(|address| cx.names.find(&format!("{address}:8300"))) {
+            cx.names.suggest_merge(peer, server);
+        }
+        cx.emit(LogEventKind::Symptom(Symptom {
+            kind: GOSSIP_FAILURE,
+            peer: Some(peer),
+            duration: Some(GOSSIP_DELAY),
+        }));
     }
 }
 

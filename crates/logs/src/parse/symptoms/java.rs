@@ -3,6 +3,7 @@
 use super::failure::Failure;
 use super::notice::Notice;
 use super::symptom::{Epochs, StallKind, SymptomKind};
+use crate::parse::LogEventKind;
 use crate::parse::context::ParseContext;
 use crate::parse::patterns::{Pattern, on, parse_number};
 use crate::parse::systems::kafka_common::split_context;
@@ -20,6 +21,17 @@ pub const EXCEPTIONS: &[(&str, Notice)] = &[
     ("kafka.zookeeper.ZooKeeperClientTimeoutException", Notice::StoreFailed(Failure::Timeout)),
     ("org.I0Itec.zkclient.exception.ZkTimeoutException", Notice::StoreFailed(Failure::Timeout)),
 ];
+
+/// A frame of a follower's timeout shows whether it had finished joining its leader.
+pub fn scan_frame(cx: &mut ParseContext, frame: &str) {
+    if let Some(event) = cx.events.last_mut().filter(|event| (event.source, event.at) == (cx.source_index, cx.at))
+        && let LogEventKind::Symptom(symptom) = &mut event.kind
+        && symptom.kind == SymptomKind::Notice(Notice::LeaderTimedOut)
+        && ["Learner.registerWithLeader(", "Learner.syncWithLeader("].iter().any(|method| frame.contains(method))
+    {
+        symptom.kind = SymptomKind::Notice(Notice::JoinTimedOut);
+    }
+}
 
 /// Checked against ZooKeeper 3.4 and the main branch: `FileTxnLog`, `JvmPauseMonitor`, `QuorumCnxManager`,
 /// `FastLeaderElection`, `Leader`, `Learner`, `LearnerHandler`, `NIOServerCnxn` and `ZKTrustManager`.

@@ -60,6 +60,14 @@ pub const PATRONI: &[Pattern] = &[
             }
         },
     ),
+    on(
+        "Request failed to {}: POST ../failsafe",
+        "Request failed to pg-b: POST http://192.0.2.12:8008/failsafe (Connection refused)",
+        |cx, [peer, ..]| {
+            let peer = cx.named_member(peer);
+            cx.emit_peer_symptom(SymptomKind::Notice(Notice::FailsafeUnanswered), Some(peer));
+        },
+    ),
     on("Cleaning up failover key after", "Cleaning up failover key after acquiring leader lock...", |cx, _| {
         cx.emit_symptom(SymptomKind::FailoverRequested, None)
     }),

@@ -53,7 +53,7 @@ pub fn scan(system: &System, cx: &mut ParseContext) {
 /// Reads a line of a stack trace, which may say why the connection in the message above it failed.
 fn scan_exception(cx: &mut ParseContext, text: &str) {
     if text.starts_with("at ") || text.starts_with("File ") {
-        return;
+        return java::scan_frame(cx, text);
     }
     if contains("java.lang.OutOfMemoryError", text) {
         cx.emit_symptom(SymptomKind::OutOfMemory, None);

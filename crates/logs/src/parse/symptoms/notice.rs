@@ -19,6 +19,8 @@ pub enum Notice {
     StoppedFollowing,
     /// A ZooKeeper follower stopped following because it heard nothing from its leader in time.
     LeaderTimedOut,
+    /// The same, but the server was still registering with that leader or synchronizing, which `initLimit` limits.
+    JoinTimedOut,
     /// A ZooKeeper server in the LEADING state timed out waiting for a follower.
     FollowerLost,
     /// The leader keeps failing to connect to the peer, one of its followers.
@@ -85,6 +87,8 @@ pub enum Notice {
     NotReady,
     /// A Patroni primary can't reach the lock service, and keeps its role because all members confirm it.
     Failsafe,
+    /// A primary that can't reach the lock service got no answer to its failsafe check from the peer.
+    FailsafeUnanswered,
     /// A Redis replica can't connect to its master, or gets no data from it.
     MasterUnreachable(Failure),
     /// A Redis replica is `missing` votes short of the `needed` ones.

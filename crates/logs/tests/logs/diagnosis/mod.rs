@@ -4,6 +4,7 @@
 mod advice;
 mod causes;
 mod current_releases;
+mod decisive_lines;
 mod ended_trouble;
 mod estimates;
 mod former_leaders;

@@ -98,6 +98,7 @@ const RARE_RULES: &[Rule] = &[
     ("report-stale-leader", is_stale_leader),
     ("report-silent", ever_loses_leadership),
     ("diagnosis-silence", ever_loses_leadership),
+    ("diagnosis-gap", ever_loses_leadership),
     ("diagnosis-stale-message", |claim| !claim.truth.is_down(claim.who(), claim.time("at") - 1.0)),
     ("diagnosis-missed-renewal", |claim| claim.truth.is_paused(claim.who(), claim.time("at") + 15.0)),
     ("diagnosis-sentinel-other-master", |claim| claim.truth.tenures(claim.text("master")).next().is_some()),

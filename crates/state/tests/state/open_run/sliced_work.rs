@@ -187,7 +187,7 @@ fn a_compared_run_follows_a_far_seek_in_slices_and_changes_course_with_it() {
     let mut run = sliced(paused_at("bully", SECOND));
     run.follow(HOUR, 0);
     assert_eq!((run.now(), run.destination_time()), (SECOND, HOUR));
-    run.follow(5 * MINUTE, 0);
+    run.follow(30 * MINUTE, 0);
     finish(&mut run);
-    assert_eq!(position(&run), position(&paused_at("bully", 5 * MINUTE)));
+    assert_eq!(position(&run), position(&paused_at("bully", 30 * MINUTE)));
 }

@@ -15,7 +15,7 @@ fn a_restarted_leader_that_wins_again_did_not_stay_the_leader() {
 #[test]
 fn a_client_reaches_zookeeper_before_there_is_a_leader() {
     let player = play("zookeeper, first_leader: N1", "at: 4s, crash: N1; at: 4400ms, restart: N1", 8);
-    assert_story(&player, &["N1 rejoined", "N1 reached ZooKeeper after 9"]);
+    assert_story(&player, &["N1 rejoined", "N1 reached ZooKeeper after 87 ms"]);
     assert_eq!(earlier(&player), ["The scenario crashed leader N1. N3 took over."]);
 }
 
@@ -54,8 +54,8 @@ fn the_wait_after_a_failsafe_check_has_its_own_name() {
     let cluster = "lease, nodes: 3, regions: {west: [N1], mid: [N2], east: [N3, S1]}, first_leader: N1, \
         settings: {preset: patroni, failsafe_mode: true}";
     let player = play(cluster, "at: 35s, cut: {from: west, to: east}", 120);
-    assert_tells(&player, &["No takeover was possible for 30", "N2 answered N1's failsafe check", "N2 was promoted"]);
-    assert!(latest(&player).describe_phases().contains("Waiting out the failsafe check: 30"));
+    assert_tells(&player, &["No takeover was possible for 20 s", "N2 answered N1's failsafe check", "N2 was promoted"]);
+    assert!(latest(&player).describe_phases().contains("Waiting out the failsafe check: 20 s. Until its next check: "));
 }
 
 #[test]

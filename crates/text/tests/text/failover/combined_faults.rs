@@ -113,9 +113,12 @@ fn a_node_that_the_ring_skips_begins_new_failovers_that_name_the_cut() {
 fn a_repair_just_before_a_win_is_why_the_winner_yields() {
     let script =
         "at: 1484ms, partition: [[5, 3], [4, 2, 1]]; at: 2584ms, cut: {from: 2, to: 4}; at: 3562ms, heal: true";
-    assert_tells(&play("ring, seed: 8", script, 9), &["healed the network. N4 and N5 both led", "N5 won"]);
+    assert_tells(
+        &play("ring, seed: 8", script, 9),
+        &["healed the network. N4 and N5 both led", "N5 kept the leadership"],
+    );
     let bully = play("bully, seed: 3", "at: 150ms, pause: 5; at: 526ms, resume: 5", 2);
-    assert_tells(&bully, &["resumed N5. N4 and N5 both led", "N5 won"]);
+    assert_tells(&bully, &["resumed N5. N4 and N5 both led", "N5 kept the leadership"]);
 }
 
 #[test]
