@@ -82,7 +82,7 @@ answer-still-blocked =
         [true] war
        *[false] ist
     } weiterhin blockiert
-answer-during-failover = Bei der Aktion war die Führung noch nicht entschieden.
+answer-during-failover = Die Aktion kam, bevor sich der Cluster auf einen Leader festgelegt hatte.
 answer-group =
     { $is_enough ->
         [true] Eine Mehrheit war noch verbunden

@@ -84,7 +84,7 @@ answer-still-blocked =
         [true] were
        *[false] are
     } still blocked
-answer-during-failover = The action came while the leadership was undecided.
+answer-during-failover = The action came before the cluster had settled on a leader.
 answer-group =
     { $is_enough ->
         [true] A majority was still connected

@@ -54,7 +54,7 @@ impl Teller<'_> {
             }
             (failover, _) => {
                 let title = failover_result(self.words, self.sim, failover);
-                let mark = failover.and_then(|it| it.win.as_ref()).map(|win| win.mark).max(began);
+                let mark = failover.and_then(|it| it.win.as_ref()).map(|win| win.mark).or(began);
                 Row::new(RowKind::Result, mark, title, vec![t!("answer-during-failover").into()])
             }
         };

@@ -138,7 +138,9 @@ impl Recovery {
             self.win = Some((Mark::now(sim), id));
             return true;
         }
-        if step.process != Some(id) || step.delivery.is_none() || !self.heard.contains(id) {
+        // The rest of a resumed node's inbox may contradict its first messages.
+        if step.process != Some(id) || step.delivery.is_none() || !self.heard.contains(id) || node.queued_messages() > 0
+        {
             return false;
         }
         let (mark, leader) = match (sim.inspect(id).coordination, sim.service_record()) {

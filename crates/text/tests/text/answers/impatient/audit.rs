@@ -76,7 +76,8 @@ impl Claim<'_> {
         let node = *self.subjects(&WINS)?.last().filter(|_| !self.row.title.contains("never took over"))?;
         let term = self.role(node, |it| it.at <= self.at).and_then(|state| state.term);
         let stated = self.row.title.split_once(" won term ").and_then(|(_, number)| number.parse().ok());
-        Some(self.has_event_now(node, is_win) && stated.is_none_or(|it| Some(it) == term.map(|term| term.number)))
+        let has_won = self.sim.history().events().any(|it| (it.process, it.at) == (node, self.at) && is_win(it));
+        Some(has_won && stated.is_none_or(|it| Some(it) == term.map(|term| term.number)))
     }
 
     fn leader_never_lost_its_role(&self) -> Option<bool> {

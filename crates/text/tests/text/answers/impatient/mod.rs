@@ -100,6 +100,7 @@ fn run_trial(cluster: &str, seed: u64) -> Result<(), String> {
 }
 
 #[test]
+#[allow(clippy::disallowed_methods, clippy::print_stdout, reason = "reads its first seed, and reports its rate")]
 fn the_story_of_an_interrupted_episode_agrees_with_the_events() {
     let first: u64 = std::env::var("FIRST_SEED").map_or(1, |seed| seed.parse().unwrap());
     let seeds = first..first + sweep::size(40, 400);
