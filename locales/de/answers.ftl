@@ -35,6 +35,7 @@ answer-result-failover =
         [again] gewann erneut
        *[takeover] übernahm
     }
+answer-result-open = Noch hat kein Knoten übernommen
 answer-result-survived = { $leader } machte weiter.
 answer-result-still-blocked = Schreiben blieb blockiert.
 answer-result-stall =
@@ -82,7 +83,7 @@ answer-still-blocked =
         [true] war
        *[false] ist
     } weiterhin blockiert
-answer-during-failover = Die Aktion kam, bevor sich der Cluster auf einen Leader festgelegt hatte.
+answer-just-won = { $node } hatte gerade gewonnen
 answer-group =
     { $is_enough ->
         [true] Eine Mehrheit war noch verbunden
@@ -243,6 +244,11 @@ answer-learned =
             [one] Der Knoten erfuhr
            *[other] Die Knoten erfuhren
         }, dass { $leader }{ $in_term } führte.
+    }
+answer-queued =
+    { $count ->
+        [one] Der Client wartete danach in der Warteschlange, weil sein Znode nicht der erste war.
+       *[other] Die Clients warteten danach in der Warteschlange, weil ihre Znodes nicht vorn standen.
     }
 answer-discarded = Auf { $nodes } verworfen: { $values }
 answer-discarded-entries =

@@ -197,6 +197,7 @@ failover-others-timed-out =
        *[other] begannen nach einem Timeout eigene Wahlen
     }.
 failover-means-shortest = Sein zufälliger Timeout war der kürzeste.
+failover-means-premature = Der Timeout wäre auch ohne den Fehler abgelaufen, denn der letzte Heartbeat von { $leader } war noch unterwegs.
 failover-timeout-length =
     { $service ->
         [lock] Die Lease
@@ -497,6 +498,7 @@ failover-choice-kept-key =
         [true] Sein Leader-Key war nicht abgelaufen, weil der Dienst nach einem Neustart jeden Countdown neu beginnt.
        *[false] Sein Leader-Key war noch nicht abgelaufen, daher konnte kein Replikat antreten.
     }
+failover-choice-kept-lease = Die Lease lautete noch auf ihn, und kein Standby hatte sie übernommen.
 failover-choice-named = Der Switchover nannte diesen Knoten als Kandidaten.
 failover-choice-only-replica = Kein anderes Replikat bewarb sich.
 failover-choice-most-wal = Er hatte die meisten Daten: { $lead } mehr vom Write-Ahead-Log (WAL) als { $rival }.

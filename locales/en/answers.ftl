@@ -37,6 +37,7 @@ answer-result-failover =
         [again] won again
        *[takeover] took over
     }
+answer-result-open = No node has taken over yet
 answer-result-survived = { $leader } carried on.
 answer-result-still-blocked = Writes stayed blocked.
 answer-result-stall =
@@ -84,7 +85,7 @@ answer-still-blocked =
         [true] were
        *[false] are
     } still blocked
-answer-during-failover = The action came before the cluster had settled on a leader.
+answer-just-won = { $node } had just won
 answer-group =
     { $is_enough ->
         [true] A majority was still connected
@@ -243,6 +244,11 @@ answer-learned =
         [lock] read that { $leader } held the lease.
         [database] read that { $leader } held the leader key.
        *[other] learned that { $leader } was leading{ $in_term }.
+    }
+answer-queued =
+    { $count ->
+        [one] It then waited in the queue, because its znode wasn't the first.
+       *[other] They then waited in the queue, because their znodes weren't the first.
     }
 answer-discarded = { $nodes } discarded { $values }
 answer-discarded-entries =

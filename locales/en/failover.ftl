@@ -197,6 +197,7 @@ failover-others-timed-out =
        *[other] their own elections
     }.
 failover-means-shortest = Its random timeout was the shortest.
+failover-means-premature = It would have timed out even without the fault, because { $leader }'s last heartbeat was still on its way.
 failover-timeout-length =
     The { $service ->
         [lock] lease
@@ -497,6 +498,7 @@ failover-choice-kept-key =
         [true] Its leader key had not expired, because the service restarts every countdown when it comes back.
        *[false] Its leader key had not yet expired, so no replica could compete.
     }
+failover-choice-kept-lease = The lease still named it, and no standby had taken it over.
 failover-choice-named = The switchover named it as the candidate.
 failover-choice-only-replica = No other replica competed.
 failover-choice-most-wal = It had the most data: { $lead } more of the write-ahead log (WAL) than { $rival }.

@@ -117,6 +117,22 @@ test("an early action names and hits the node that was tapped", async ({ page })
   await expect(play.contextMenu).toBeHidden();
 });
 
+test("after an early Partition, exactly the tapped nodes are ticked", async ({ page }) => {
+  const opening = new Opening(page);
+  await page.addInitScript(playUpTo, 500);
+  const start = await openEarly(page);
+  await opening.button("Partition").click();
+  await mouse(page).tap(await centerOf(opening.nodes.nth(1)));
+  await page.keyboard.press("Escape");
+  await expect(opening.earlyPresses).toHaveCount(0);
+  await opening.button("Partition").click();
+  for (const index of [2, 3]) await mouse(page).tap(await centerOf(opening.nodes.nth(index)));
+  await opening.button("Partition").click();
+  await start();
+  await page.getByRole("button", { name: "Cut", exact: true }).click();
+  await expect(page.locator(".story")).toContainText("You cut off N3 and N4");
+});
+
 test("an early Pause turns into Play, which lets the opening go on", async ({ page }) => {
   const [opening, play] = [new Opening(page), new PlayPage(page)];
   const start = await openEarly(page);
@@ -166,17 +182,6 @@ test.describe("after the election", () => {
     await expect(play.stage.crashedNodes).toHaveAccessibleName(/^N1/);
     await expect(play.playButton).toHaveAccessibleName("Play");
     await expect(play.menu).toBeHidden();
-  });
-
-  test("after an early Partition, exactly the tapped nodes are ticked", async ({ page }) => {
-    const opening = new Opening(page);
-    const start = await openEarly(page);
-    await opening.button("Partition").click();
-    for (const index of [2, 3]) await mouse(page).tap(await centerOf(opening.nodes.nth(index)));
-    await expect(opening.button("Crash N1")).toBeVisible();
-    await start();
-    await page.getByRole("button", { name: "Cut", exact: true }).click();
-    await expect(new PlayPage(page).stage.sides).toContainText("2 of 5");
   });
 
   test("an early tap on the background deselects the node, and Ctrl+Z undoes a press", async ({ page }) => {

@@ -24,6 +24,11 @@ impl Entry<'_> {
         }
     }
 
+    /// The step of its first row, which orders a list. A fault can precede the loss of the leader by a long time.
+    pub fn since(&self) -> Mark {
+        if let Entry::Failover(failover) = self { failover.since } else { self.began() }
+    }
+
     /// The actions that its rows name.
     pub fn actions(&self) -> Faults {
         let parts: Vec<&Faults> = match self {
@@ -50,7 +55,8 @@ impl<'a> Accounts<'a> {
     /// Every account except that of an uneventful first election without faults. The last one answers the latest action, unless a
     /// failover or a stall has begun since.
     ///
-    /// An action belongs to a failover or a stall that names it, unless another fault or repair came between the two.
+    /// An action belongs to a failover or a stall that names it, unless it had been survived when another fault or
+    /// repair came between the two.
     pub fn entries(self) -> Vec<Entry<'a>> {
         self.entries_with_actions(usize::MAX)
     }
@@ -75,6 +81,7 @@ impl<'a> Accounts<'a> {
                 let last = own.all().last().map_or(account.began, |it| it.mark);
                 let first = outages.partition_point(|it| it.began() <= account.began).saturating_sub(1);
                 let end = outages.partition_point(|it| next_change.is_none_or(|next| it.began() < next));
+                let end = end + usize::from(matches!(&account.effect, Effect::Survived(it) if it.settled.is_none()));
                 for (outage, latest) in outages.iter().zip(&mut latest).take(end).skip(first) {
                     let named = outage.actions();
                     if named.intersects(&own) || outage.began().at == last.at {

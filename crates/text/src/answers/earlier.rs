@@ -1,8 +1,7 @@
 //! Folds the accounts before the latest one into one line each.
 
 use super::{Teller, answer, loses_data, tell_entry};
-use crate::failover::{Row, RowKind};
-use crate::headline::status_title;
+use crate::failover::Row;
 use crate::lookup::Words;
 use crate::names::with_names;
 use crate::t;
@@ -31,9 +30,7 @@ impl FoldedAccount {
         if self.began > shown {
             return Some(t!("answer-meanwhile", action = &self.action));
         }
-        let is_request = self.rows.iter().any(|row| matches!(row.kind, RowKind::Stored | RowKind::Client));
-        let was_open = self.rows.iter().any(|row| row.mark.is_none_or(|mark| mark.at >= shown.at));
-        let overlaps = self.is_live || is_request && was_open;
+        let overlaps = self.is_live || self.rows.iter().any(|row| row.mark.is_none_or(|mark| mark.at >= shown.at));
         overlaps.then(|| t!("answer-before-that", action = &self.action, result = &self.result))
     }
 }
@@ -54,7 +51,7 @@ pub fn earlier_accounts(words: &Words, sim: &dyn Simulation, limit: usize) -> Ea
     if sim.accounts().challenger().is_none() || answer(words, sim).account.is_some() {
         entries.pop();
     }
-    entries.sort_compactly_by_key(Entry::began);
+    entries.sort_compactly_by_key(Entry::since);
     let latest = entries.split_off(entries.len().saturating_sub(limit));
     Earlier {
         accounts: latest.iter().map(|entry| fold(words, sim, entry)).collect(),
@@ -77,7 +74,7 @@ fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
     let rows = tell_entry(words, sim, entry, false).rows;
     let result = match entry {
         Entry::Failover(_) if loses_data(sim, entry) => t!("answer-result-data-lost").into(),
-        Entry::Failover(failover) => failover_result(words, sim, Some(failover)) + ".",
+        Entry::Failover(failover) => failover_result(failover) + ".",
         Entry::Stall(stall) => {
             t!("answer-result-stall", has_resumed = stall.end.as_ref().is_some_and(|end| end.way != WayOut::Failover))
         }
@@ -93,11 +90,9 @@ fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
     }
 }
 
-/// Such as "N4 took over", or else the state of the cluster.
-pub(super) fn failover_result(words: &Words, sim: &dyn Simulation, failover: Option<&Failover>) -> String {
-    let Some((failover, win)) = failover.and_then(|it| Some((it, it.win.as_ref()?))) else {
-        return status_title(words, sim);
-    };
+/// Such as "N4 took over".
+pub(super) fn failover_result(failover: &Failover) -> String {
+    let Some(win) = &failover.win else { return t!("answer-result-open").into() };
     let result = match failover.previous {
         None => "first",
         _ if failover.is_recovery() || win.was_leading && win.has_led_throughout => "kept",

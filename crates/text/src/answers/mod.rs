@@ -53,7 +53,7 @@ pub fn answer(words: &Words, sim: &dyn Simulation) -> Headline {
     } else if !keeps_title {
         let current = account.rows.iter().rfind(|row| !row.is_routine);
         headline.details = current.map(Row::in_full).unwrap_or_default();
-        headline.counter = None;
+        headline.counter = current.and_then(|row| row.counter);
     }
     if headline.severity <= Severity::DataLoss && headline.severity != Severity::SplitBrain {
         headline.severity = if loses_data(sim, &entry) { Severity::DataLoss } else { Severity::Normal };

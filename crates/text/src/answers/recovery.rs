@@ -1,7 +1,7 @@
 //! Tells a repair: what was done, what the node learned, and what it fetched or discarded.
 
 use super::{Teller, Told, format_values, waiting_row};
-use crate::failover::{Row, RowKind, describe_win, service_name};
+use crate::failover::{Row, RowKind, result_row, service_name};
 use crate::formatting::format_node_set;
 use crate::lookup::sentence_case;
 use crate::step_down::describe_cause;
@@ -108,7 +108,7 @@ impl Teller<'_> {
             return Some(Row::new(RowKind::Result, recovery.ended.or(Some(self.account.began)), title, Vec::new()));
         };
         let failover = self.sim.accounts().failover_during(mark).filter(|it| it.winner() == Some(node));
-        let reason = failover.and_then(|failover| describe_win(self.words, self.sim, failover));
+        let reason = failover.and_then(|failover| Some(result_row(self.words, self.sim, failover)?.text));
         Some(Row::new(
             RowKind::Result,
             Some(mark),
@@ -139,7 +139,7 @@ impl Teller<'_> {
                 None => t!("answer-learned", count, service, leader, in_term = self.words.in_term(term)),
             }
         });
-        Some(Row::new(RowKind::Learned, Some(mark), title, Vec::from_iter(text)))
+        Some(Row::new(RowKind::Learned, Some(mark), title, vec![text.unwrap_or_else(|| t!("answer-queued", count))]))
     }
 
     fn discard_row(&self, recovery: &Recovery, discarded: &Changes) -> Option<Row> {

@@ -2,7 +2,7 @@
 
 use super::earlier::failover_result;
 use super::{Teller, Told, waiting_row};
-use crate::failover::{Row, RowKind, service_name, was_leader};
+use crate::failover::{Row, RowKind, result_row, service_name, was_leader};
 use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
@@ -46,19 +46,33 @@ impl Teller<'_> {
 
     /// Single-decree Paxos has no leader to lose, and a `failover` has lost it already.
     fn tell_leaderless(&self, failover: Option<&Failover>) -> Told {
-        let began = Some(self.account.began);
-        let row = match (failover.or(self.sim.accounts().latest_failover()), self.account.situation.basis) {
+        let (result, row) = match (failover.or(self.sim.accounts().latest_failover()), self.account.situation.basis) {
+            (Some(failover), _) => (failover_result(failover), self.failover_row(failover)),
             (None, Basis::Majority { has, needs, total }) => {
                 let title = t!("answer-group", is_enough = has >= needs);
-                Row::new(RowKind::Result, began, title, vec![t!("answer-group-size", has, needs, total)])
+                let text = t!("answer-group-size", has, needs, total);
+                (title.clone(), Some(Row::new(RowKind::Result, Some(self.account.began), title, vec![text])))
             }
-            (failover, _) => {
-                let title = failover_result(self.words, self.sim, failover);
-                let mark = failover.and_then(|it| it.win.as_ref()).map(|win| win.mark).or(began);
-                Row::new(RowKind::Result, mark, title, vec![t!("answer-during-failover").into()])
-            }
+            (None, _) => (String::new(), None),
         };
-        Told { title: None, result: format!("{}.", row.title), rows: vec![self.action_row(String::new()), row] }
+        Told {
+            title: None,
+            result: result + ".",
+            rows: [self.action_row(String::new())].into_iter().chain(row).collect(),
+        }
+    }
+
+    /// How the failover went on. If the action took a better candidate away, that is the reason for the win.
+    fn failover_row(&self, failover: &Failover) -> Option<Row> {
+        let mut row = Row { is_routine: false, ..result_row(self.words, self.sim, failover)? };
+        let Some(win) = &failover.win else { return Some(row) };
+        let is_target = |node| self.account.actions.all().iter().any(|it| it.action.applies_to(node));
+        if win.mark < self.account.began {
+            row.title = t!("answer-just-won", node = win.node);
+        } else if let Some(absences) = row.more.last_mut().filter(|_| win.absent.iter().any(|it| is_target(it.0))) {
+            std::mem::swap(&mut row.text, absences);
+        }
+        Some(row)
     }
 
     /// What the action did to the links and nodes that the leader depends on.

@@ -118,6 +118,7 @@ impl Teller<'_> {
         let leader = self.old_leader();
         let service = self.service;
         match detection.means {
+            _ if self.failover.countdown.was_premature => t!("failover-means-premature", leader),
             _ if self.failover.countdown.was_shortest => t!("failover-means-shortest").into(),
             Means::Leaderless(_) => t!("failover-means-first-timeout").into(),
             Means::Timeout(_) if let Some(own) = self.words.find("failover.timeout") => own.into(),

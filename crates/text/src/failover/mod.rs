@@ -191,9 +191,10 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
     }
 }
 
-/// The comparison that decided a failover, with the default names of the nodes.
-pub(crate) fn describe_win(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<String> {
-    Some(Teller { words, sim, failover, service: service_kind(sim) }.win()?.text)
+/// Who won a failover and why, or else what it is waiting for, with the default names of the nodes.
+pub(crate) fn result_row(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
+    let teller = Teller { words, sim, failover, service: service_kind(sim) };
+    teller.win().or_else(|| teller.missing()).or_else(|| teller.progress())
 }
 
 /// The catalogs' selector for what keeps track of the leader.

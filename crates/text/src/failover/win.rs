@@ -101,6 +101,7 @@ impl Teller<'_> {
             Choice::OutwaitedOwnLease => t!("failover-choice-own-lease").into(),
             Choice::Appointed(..) => t!("failover-choice-appointed", rule = win.choice.id()),
             Choice::Revoked => t!("failover-choice-revoked").into(),
+            Choice::KeptKey if self.sim.replication().is_none() => t!("failover-choice-kept-lease").into(),
             Choice::KeptKey => {
                 let restarted_at = self.sim.node(ProcessId::Server(1)).started_at();
                 t!(

@@ -46,12 +46,10 @@ export class RecordedPage {
     });
   }
 
-  /** The number of the node that the action buttons name. */
+  /** The number of the node that Partition begins with: the one that the action buttons name, or else the first. */
   get targetNumber() {
-    return [...this.#root.querySelectorAll(ACTION_BUTTONS)]
-      .map((it) => it.textContent)
-      .join()
-      .match(/\d/)?.[0];
+    const labels = [...this.#root.querySelectorAll(ACTION_BUTTONS)].map((button) => button.textContent);
+    return labels.join().match(/\d/)?.[0] ?? "1";
   }
 
   /** Leaves only what works without the simulator: links to other pages, and pausing the recording. */

@@ -134,6 +134,20 @@ export class EarlyPresses {
     this.#hasNodeMenu = false;
   }
 
+  /** The position of a waiting Partition, or -1. */
+  get #pickerIndex() {
+    return this.#presses.findIndex(({ mark }) => mark?.matches(PICKER));
+  }
+
+  /** As in the simulator, Escape closes a menu, or else cancels Partition, or else clears the selection. */
+  #escape() {
+    if (this.#hasNodeMenu || this.#presses.some(({ opensPopup }) => opensPopup)) return this.#closePopups();
+    if (this.#pickerIndex >= 0) return this.#setPresses(this.#presses.slice(0, this.#pickerIndex));
+    if (this.#presses.length === 0) return;
+    this.#page.showSelection(-1);
+    this.#addKey({ key: "Escape", bubbles: true });
+  }
+
   /** @param {KeyboardEventInit} key */
   #addKey(key) {
     this.#add({ name: "", repeat: (app) => app.dispatchEvent(new KeyboardEvent("keydown", key)) });
@@ -146,8 +160,8 @@ export class EarlyPresses {
     event.preventDefault();
     this.#closePopups();
     if (button.matches(PLAY_BUTTON)) return this.#togglePlayback();
-    // A second press would close the panel that the first one opens.
-    if (button.matches(OPENERS) && this.#presses.some(({ mark }) => mark === button)) return;
+    // A second press would close or reset what the first one opens.
+    if (button.matches(`${OPENERS}, ${PICKER}`) && this.#presses.some(({ mark }) => mark === button)) return;
     const repeat = (/** @type {HTMLElement} */ control) => control.click();
     const opensPopup = button.matches(POPUPS);
     this.#add({ name: nameOf(button), label: labelOf(button), repeat, mark: button, opensPopup });
@@ -205,7 +219,8 @@ export class EarlyPresses {
 
   /** @param {Element} [node] A tap selects it, or ticks it after Partition. */
   #prepareTap(node) {
-    const picker = this.#presses.findLastIndex(({ mark }) => mark?.matches(PICKER));
+    this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
+    const picker = this.#pickerIndex;
     if (picker < 0) {
       this.#hasNodeMenu = Boolean(node);
       this.#page.showSelection([...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node));
@@ -231,7 +246,7 @@ export class EarlyPresses {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
-    if (event.key === "Escape") return this.#closePopups();
+    if (event.key === "Escape") return this.#escape();
     const isTyping = /** @type {Element} */ (event.target).matches("input, select, #loading *");
     const hasModifier = event.altKey || ((event.ctrlKey || event.metaKey) && !UNDO_KEY.test(event.key));
     if (!this.#root.isConnected || isTyping || hasModifier || !SHORTCUT.test(event.key)) return;

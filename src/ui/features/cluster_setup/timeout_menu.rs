@@ -33,9 +33,9 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
         let failover = sim.accounts().latest_failover().filter(|it| it.previous.is_some() && !it.is_stall)?;
         tell(&session.words(), sim, failover).outcome
     });
-    let note = move || match outcome.clone().filter(|_| (timeout.get(), loss.get()) != start) {
-        Some(outcome) => t!("timeout-before", outcome),
-        None => t!("timeout-note", has_faults),
+    let comparison = move || {
+        let outcome = outcome.clone().filter(|_| (timeout.get(), loss.get()) != start)?;
+        Some(t!("timeout-before", outcome) + " ")
     };
     let choice = Signal::derive(move || (timeouts[timeout.get()].clone(), losses[loss.get()]));
     let on_change = Callback::new(move |()| {
@@ -53,7 +53,7 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
         <Slider label=t!("timeout-detection") stops=timeout_stops position=timeout on_change/>
         <Slider label=t!("timeout-loss") stops=loss_stops position=loss on_change/>
         <div class="timeout-costs"><Lazy load=move || load_costs(session, choice)/></div>
-        <p class="menu-note">{note}</p>
+        <p class="menu-note">{comparison}{t!("timeout-note", has_faults)}</p>
     })
 }
 

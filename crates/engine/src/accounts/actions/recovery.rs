@@ -2,7 +2,7 @@
 
 use super::situation::{Situation, current_leader};
 use crate::accounts::algorithms::is_on;
-use crate::accounts::failover::{Faults, Mark};
+use crate::accounts::failover::{Faults, Mark, Overwritten};
 use crate::sim::facts::{Standing, Step, StepDown};
 use crate::sim::journal::Effect;
 use crate::sim::{CoordinationState, LogEntry, LogKind, Micros, NodeSet, Note, ProcessId, Role, Simulation, Term};
@@ -114,18 +114,10 @@ impl Recovery {
             self.heard.insert(node);
             self.connected = now;
         }
-        for &note in &step.notes {
-            let count = match note {
-                Note::EntriesTruncated { first, last } => last + 1 - first,
-                Note::TransactionsTruncated { count, .. } | Note::RecordsTruncated { count } => count,
-                Note::SessionOpened { .. } | Note::Reconnected { .. } => {
-                    self.connected = now;
-                    continue;
-                }
-                _ => continue,
-            };
-            self.truncation = self.truncation.or((count > 0).then_some((now, node, count)));
+        if step.notes.iter().any(|note| matches!(note, Note::SessionOpened { .. } | Note::Reconnected { .. })) {
+            self.connected = now;
         }
+        self.truncation = self.truncation.or(Overwritten::in_step(step).map(|it| (now, node, it.count)));
     }
 
     /// Whether a searching node has now won, kept its leadership or become a follower.

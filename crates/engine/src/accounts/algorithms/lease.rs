@@ -50,7 +50,8 @@ fn lock_delay(sim: &dyn Simulation) -> Option<Micros> {
 
 fn choice(sim: &dyn Simulation, failover: &Failover, node: ProcessId) -> Option<Choice> {
     let state = sim.replication();
-    if state.as_ref().is_some_and(|state| state.has_kept_key) {
+    let holds_lease = failover.detection.is_some_and(|it| (it.process, it.means) == (node, Means::OwnLease));
+    if state.as_ref().map_or(holds_lease, |state| state.has_kept_key) {
         return Some(Choice::KeptKey);
     }
     if failover.previous == Some(node) {

@@ -173,7 +173,7 @@ pub enum Choice {
     Appointed(Appointment, NodeSet),
     /// The controller had appointed it, but had chosen another broker by the time that news arrived.
     Revoked,
-    /// It had demoted itself, but its leader key had not yet expired.
+    /// It had restarted or demoted itself, but its lease or leader key had not yet expired.
     KeptKey,
     /// A switchover named it.
     Named,

@@ -57,6 +57,17 @@ pub struct Overwritten {
     pub first: Option<u64>,
 }
 
+impl Overwritten {
+    pub(crate) fn in_step(step: &Step) -> Option<Overwritten> {
+        let (count, first) = step.notes.iter().find_map(|&note| match note {
+            Note::EntriesTruncated { first, last } => Some((last + 1 - first, Some(first))),
+            Note::TransactionsTruncated { count, .. } | Note::RecordsTruncated { count } => Some((count, None)),
+            _ => None,
+        })?;
+        (count > 0).then_some(Overwritten { node: step.process?, count, first })
+    }
+}
+
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Damage {
     lost_writes: Vec<RequestId>,
@@ -94,16 +105,7 @@ impl Damage {
     }
 
     pub fn record_overwrites(&mut self, step: &Step) {
-        for &note in &step.notes {
-            let (count, first) = match note {
-                Note::EntriesTruncated { first, last } => (last + 1 - first, Some(first)),
-                Note::TransactionsTruncated { count, .. } | Note::RecordsTruncated { count } => (count, None),
-                _ => continue,
-            };
-            if count > self.overwritten.map_or(0, |known| known.count) {
-                self.overwritten = step.process.map(|node| Overwritten { node, count, first });
-            }
-        }
+        self.overwritten = Overwritten::in_step(step).into_iter().chain(self.overwritten).max_by_key(|it| it.count);
     }
 }
 

@@ -66,6 +66,9 @@ pub fn find_past_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat,
         VOTED_ALREADY => Defeat::Outvoted,
         id => Defeat::Refused(refusers(candidacy, id), reason),
     });
+    if refusal.is_none() && !sim.node(candidacy.node).is_up() {
+        return (Defeat::Unavailable, stopping(sim, candidacy.node));
+    }
     let defeat = stale_log(sim, candidacy).or(refusal).unwrap_or(Defeat::Unfinished);
     lost_messages(sim, candidacy).filter(|_| refusal.is_none()).unwrap_or((defeat, Faults::default()))
 }

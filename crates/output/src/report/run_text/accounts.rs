@@ -21,7 +21,7 @@ pub(super) fn describe_accounts(words: &Words, sim: &dyn Simulation) -> Vec<Stri
     if entries.iter().all(|entry| matches!(entry, Entry::Action(_))) {
         entries.extend(sim.accounts().failovers().first().map(|first| Entry::Failover(first)));
     }
-    entries.sort_by_key(Entry::began);
+    entries.sort_by_key(Entry::since);
     let action_count = entries.iter().filter(|entry| matches!(entry, Entry::Action(_))).count();
     let mut actions = Quota::new(action_count, ACTIONS_PER_END, "Actions", "The option --events lists them all.");
     let has_stalls = entries.iter().any(|entry| matches!(entry, Entry::Stall(_)));

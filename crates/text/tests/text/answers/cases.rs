@@ -148,7 +148,7 @@ fn an_action_during_a_failover_belongs_to_it_only_if_it_affects_it() {
     assert_story(&blocking, &["No node can take over"]);
     assert_eq!(earlier(&blocking), Vec::<String>::new());
     let harmless = play("raft", "at: 2s, crash: leader; at: 2010ms, drift: 2, rate: +20%", 3);
-    assert_story(&harmless, &["The scenario set the clock on N2", "took over"]);
+    assert_story(&harmless, &["The scenario set the clock on N2", "won term 2"]);
     assert!(earlier(&harmless)[0].starts_with("The scenario crashed leader"));
 }
 

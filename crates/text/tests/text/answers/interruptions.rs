@@ -2,6 +2,8 @@
 
 use super::helpers::{assert_story, earlier, story};
 use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
+use conclave_engine::sim::{MILLISECOND, SECOND};
+use conclave_text::failover::tell;
 use conclave_text::{Topic, describe_event};
 
 #[test]
@@ -35,8 +37,10 @@ fn a_ring_says_why_the_highest_id_follows() {
 
 #[test]
 fn a_fault_is_not_called_survived_if_the_next_action_came_first() {
-    let player = play("raft, first_leader: N1", "at: 2s, cut: {from: 1, to: 2}; at: 2010ms, pause: 3", 3);
+    let player = play("raft, first_leader: N1", "at: 2s, cut: {from: 1, to: 2}; at: 2010ms, heal: true", 3);
     assert!(earlier(&player)[0].ends_with("N1 still led."), "{:?}", earlier(&player));
+    let player = play("raft, first_leader: N1", "at: 2s, cut: {from: 1, to: 2}; at: 2010ms, pause: 3", 3);
+    assert!(earlier(&player)[0].ends_with("N1 and N2. N2 took over."), "{:?}", earlier(&player));
 }
 
 #[test]
@@ -93,4 +97,43 @@ fn the_event_list_shows_when_the_controller_noticed() {
     let noticed = player.sim().accounts().latest_failover().unwrap().detection.unwrap().mark;
     let line = describe_event(&words(&player), player.sim(), player.sim().history().event(noticed.event).unwrap());
     assert_eq!((line.topic, line.routine, line.text.as_str()), (Topic::Leadership, false, "N1's session expired."));
+}
+
+#[test]
+fn a_stopped_candidate_did_not_give_up_and_its_leader_did_not_carry_on() {
+    for fault in ["crash", "pause"] {
+        let player = play("raft, first_leader: N1", &format!("at: 2s, timeout_now: 2; at: 2004ms, {fault}: 2"), 4);
+        assert_story(&player, &["forced N2 to time out", "so N2 couldn't finish its election"]);
+        assert_eq!(earlier(&player), Vec::<String>::new());
+    }
+}
+
+#[test]
+fn a_second_crash_says_what_the_failover_waits_for_and_who_was_missing() {
+    let mut player = play("bully", "at: 2s, crash: N5; at: 2050ms, crash: N4", 2);
+    player.advance(100 * MILLISECOND);
+    assert_story(&player, &["The scenario crashed N4", "Waiting for a timeout"]);
+    assert_eq!(earlier(&player), ["The scenario crashed leader N5. No node has taken over yet."]);
+    player.advance(2 * SECOND);
+    assert_story(&player, &["The scenario crashed N4", "N3 won. It couldn't reach", "N4"]);
+}
+
+#[test]
+fn a_restarted_holder_takes_its_own_lease_without_a_race() {
+    let player = play("lease, first_leader: N1", "at: 2s, crash: N1; at: 2030ms, restart: N1", 4);
+    assert_story(&player, &["N1 came back and won again", "The lease still named it"]);
+}
+
+#[test]
+fn a_timeout_that_precedes_the_last_heartbeat_is_not_credited_to_the_fault() {
+    let slow_link = "at: 2s, link: {from: 1, to: 2, latency: 400ms}";
+    let first_timeout = |script: &str| {
+        let player = play("raft, first_leader: N1", script, 3);
+        (player.sim().accounts().failovers()[1].detection.unwrap().mark.at, player)
+    };
+    let (at, _) = first_timeout(slow_link);
+    let (same, player) = first_timeout(&format!("{slow_link}; at: {}us, pause: N1", at - MILLISECOND));
+    let account = tell(&words(&player), player.sim(), &player.sim().accounts().failovers()[1]);
+    assert_eq!(same, at);
+    assert!(full_text(&account).contains("It would have timed out even without the fault"), "{account:?}");
 }

@@ -128,6 +128,13 @@ impl Claim<'_> {
         Some(has_campaigned && (!has_role(Role::Leader) || !has_role(Role::Candidate)))
     }
 
+    fn waiter_was_running(&self) -> Option<bool> {
+        let (waiter, _) = self.row.text.split_once(" gave up waiting")?;
+        let is_status =
+            |it: &&Event| matches!(it.kind, EventKind::Crashed | EventKind::Paused { .. }) || is_delivery(it);
+        Some(self.events_of(*nodes_in(waiter).last()?).rfind(is_status).is_none_or(is_delivery))
+    }
+
     fn client_got_its_answer(&self) -> Option<bool> {
         self.row.title.strip_prefix("The client got ")?;
         let mut events = self.sim.history().events();
@@ -151,6 +158,7 @@ impl Claim<'_> {
             ("it didn't hear of that leader then", self.nodes_heard_of_the_leader()),
             ("it connected at another time", self.clients_reached_zookeeper()),
             ("no such defeat", self.loser_campaigned_in_vain()),
+            ("it had stopped", self.waiter_was_running()),
             ("no such answer", self.client_got_its_answer()),
             ("wrong role", self.target_had_that_role()),
         ];
@@ -205,7 +213,7 @@ pub fn check_story(player: &Player, is_settled: bool) -> Result<(), String> {
     };
     let verdict = if folded.iter().any(|it| it.result.is_empty()) {
         Err("a folded line has no result".into())
-    } else if !folded.is_sorted_by_key(|it| it.began) || !entries.last().is_none_or(answers_last_action) {
+    } else if !folded.is_sorted_by_key(|it| it.rows[0].mark) || !entries.last().is_none_or(answers_last_action) {
         Err("out of order".into())
     } else {
         entries.iter().zip(&accounts).try_for_each(|(entry, rows)| check_account(sim, entry, rows, is_settled))

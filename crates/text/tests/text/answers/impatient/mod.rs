@@ -1,6 +1,6 @@
 //! Acts in the middle of a failover, a stall, a recovery or a write, and checks the story against the run's events.
 //!
-//! The second action is the matching repair in a third of the trials, and otherwise any action from the menus. The story
+//! The second action counters the first in a third of the trials, and otherwise any action from the menus. The story
 //! is checked soon after it, and again once the cluster has settled. The pass rate in `docs/failover-reference.md` is for
 //! 400 seeds in each of 14 configurations:
 //!
@@ -36,12 +36,12 @@ fn fault_and_repair(rng: &mut Pcg, node: ProcessId) -> (Fault, Fault) {
     pick(rng, &pairs)
 }
 
-/// Begins a failover, a stall, a recovery or a write. Returns the node that this concerns, and the action that undoes it.
+/// Begins a failover, a stall, a recovery or a write. Returns the node that this concerns, and an action that counters it.
 fn begin_episode(player: &mut Player, rng: &mut Pcg) -> (ProcessId, Fault) {
     let nodes: Vec<ProcessId> = player.sim().topology().nodes().collect();
     let leader = player.sim().leader().unwrap_or(nodes[0]);
     let followers: Vec<ProcessId> = nodes.iter().copied().filter(|&node| node != leader).collect();
-    match rng.between(0, 5) {
+    match rng.between(0, 6) {
         0 => {
             for &node in &followers[1..] {
                 player.apply_action(Fault::Crash(Target::Process(node)));
@@ -59,6 +59,11 @@ fn begin_episode(player: &mut Player, rng: &mut Pcg) -> (ProcessId, Fault) {
         2 => {
             player.apply_action(Fault::Write(ShortText::new("x=0").unwrap(), Target::Process(leader)));
             (leader, fault_and_repair(rng, leader).0)
+        }
+        3 => {
+            let candidate = Target::Process(followers[0]);
+            player.apply_action(Fault::TimeoutNow(candidate));
+            (followers[0], fault_and_repair(rng, followers[0]).0)
         }
         _ => {
             let (fault, repair) = fault_and_repair(rng, leader);
