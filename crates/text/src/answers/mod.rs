@@ -120,7 +120,7 @@ impl<'a> Teller<'a> {
             Effect::Read(request, reason) => self.tell_read(*request, *reason),
         };
         let messages = self.sim.accounts().action_messages(self.account);
-        if messages.as_ref().is_some_and(|cost| !cost.is_growing) {
+        if matches!(self.account.effect, Effect::Survived(_)) && messages.as_ref().is_some_and(|it| !it.is_growing) {
             // The election is over, so the action has had its effect.
             told.rows.retain(|row| row.kind != RowKind::Pending);
         }

@@ -101,5 +101,5 @@ async function handOver(root, presses, playFrame) {
   // A press that has begun must also end in the opening.
   root.className = "waiting";
   while (presses.isInProgress) await nextFrame();
-  await presses.replayIn(app, () => root.remove());
+  await presses.replayIn(app);
 }

@@ -131,8 +131,8 @@ impl Recovery {
             return true;
         }
         // The rest of a resumed node's inbox may contradict its first messages.
-        if step.process != Some(id) || step.delivery.is_none() || !self.heard.contains(id) || node.queued_messages() > 0
-        {
+        let has_inbox = || sim.messages_in_flight().any(|it| it.message.to == id && it.arrives_at <= sim.now());
+        if step.process != Some(id) || step.delivery.is_none() || !self.heard.contains(id) || has_inbox() {
             return false;
         }
         let (mark, leader) = match (sim.inspect(id).coordination, sim.service_record()) {

@@ -137,3 +137,9 @@ fn a_timeout_that_precedes_the_last_heartbeat_is_not_credited_to_the_fault() {
     assert_eq!(same, at);
     assert!(full_text(&account).contains("It would have timed out even without the fault"), "{account:?}");
 }
+
+#[test]
+fn a_resumed_follower_reads_its_whole_inbox_before_it_counts_as_rejoined() {
+    let player = play("zab", "at: 3s, pause: N1; at: 9s, resume: N1, order: inbox_first", 10);
+    assert_story(&player, &["N1 rejoined", "N1 found the leader after"]);
+}

@@ -1,0 +1,83 @@
+// Repeats the opening's presses on the same controls of the simulator.
+
+const CONTROLS = "button, a, input, select, [role=slider], .stage";
+const NOTICE_MS = 8000;
+
+/**
+ * @typedef {object} Press
+ * @property {string} name Identifies the control. It is empty for a key.
+ * @property {(control: HTMLElement) => void} repeat
+ * @property {string} [label] What a button said that it does. After an earlier press, it may do something else, such as
+ *   Restart instead of Crash.
+ * @property {Element} [mark] Shows that the press is waiting.
+ * @property {boolean} [opensPopup]
+ */
+
+/**
+ * Moves the focus and the typed text from the opening to `app`, and repeats the presses there in order.
+ *
+ * @param {HTMLElement} root
+ * @param {HTMLElement} app
+ * @param {Press[]} earlyPresses
+ */
+export async function replay(root, app, earlyPresses) {
+  const controls = [...app.querySelectorAll(CONTROLS)].filter((control) => control.getClientRects().length > 0);
+  const find = (/** @type {string} */ name) =>
+    /** @type {HTMLElement | undefined} */ (controls.find((control) => nameOf(control) === name));
+  const focused = document.activeElement?.closest(CONTROLS);
+  const typed = root.querySelector("input");
+  const field = typed?.value && find(nameOf(typed));
+  const presses = earlyPresses.map((press) => ({ ...press, control: press.name ? find(press.name) : app }));
+  // The marks stay while the simulator downloads what the presses open.
+  const marks = presses.flatMap(({ mark, control }) => (mark?.matches(".press-mark") ? mark : mark && control) ?? []);
+  document.body.append(...marks.filter((mark) => root.contains(mark)));
+  for (const mark of marks) mark.classList.add("pressed-early");
+  root.remove();
+  if (focused) find(nameOf(focused))?.focus();
+  if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
+  const [done, skipped] = [new Set(), new Set()];
+  for (const { control, repeat, label } of presses) {
+    const isValid = control && (!label || (control.checkVisibility() && labelOf(control) === label));
+    if (isValid) repeat(control);
+    (isValid ? done : skipped).add(label);
+    await new Promise(requestAnimationFrame);
+  }
+  // The second half of a double click asks for nothing new.
+  reportSkipped(app, [...skipped.difference(done)].filter(Boolean));
+  while (document.documentElement.hasAttribute("data-downloading")) await new Promise(requestAnimationFrame);
+  for (const mark of marks) {
+    if (mark.matches(".press-mark")) mark.remove();
+    else mark.classList.remove("pressed-early");
+  }
+}
+
+/**
+ * @param {HTMLElement} app
+ * @param {string[]} labels
+ */
+function reportSkipped(app, labels) {
+  if (labels.length === 0) return;
+  const textContent = "{{page-press-skipped}}".replace("{buttons}", labels.join(", "));
+  const notice = Object.assign(document.createElement("p"), { className: "notice", role: "alert", textContent });
+  app.querySelector(".stage")?.append(notice);
+  setTimeout(() => notice.remove(), NOTICE_MS);
+}
+
+/**
+ * What a button says that it does. The clock says the time instead.
+ *
+ * @param {Element} button
+ */
+export function labelOf(button) {
+  return button.getAttribute("data-act") ?? button.ariaLabel ?? button.textContent;
+}
+
+/**
+ * Identifies a control in both pages. Labels come last, because some change as the run goes on.
+ *
+ * @param {Element} control
+ */
+export function nameOf(control) {
+  const ids = ["data-act", "data-menu", "aria-keyshortcuts", "aria-label"].map((name) => control.getAttribute(name));
+  return `${control.tagName} ${ids.find(Boolean) ?? control.textContent}`;
+}
