@@ -35,7 +35,6 @@ answer-result-failover =
         [again] gewann erneut
        *[takeover] übernahm
     }
-answer-result-open = Noch hat kein Knoten übernommen
 answer-result-survived = { $leader } machte weiter.
 answer-result-still-blocked = Schreiben blieb blockiert.
 answer-result-stall =

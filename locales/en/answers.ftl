@@ -37,7 +37,6 @@ answer-result-failover =
         [again] won again
        *[takeover] took over
     }
-answer-result-open = No node has taken over yet
 answer-result-survived = { $leader } carried on.
 answer-result-still-blocked = Writes stayed blocked.
 answer-result-stall =

@@ -117,7 +117,7 @@ test("an early action names and hits the node that was tapped", async ({ page })
   await expect(play.contextMenu).toBeHidden();
 });
 
-test("after an early Partition, exactly the tapped nodes are ticked", async ({ page }) => {
+test("after an early Partition, exactly the marked nodes are ticked", async ({ page }) => {
   const opening = new Opening(page);
   await page.addInitScript(playUpTo, 500);
   const start = await openEarly(page);
@@ -126,8 +126,10 @@ test("after an early Partition, exactly the tapped nodes are ticked", async ({ p
   await page.keyboard.press("Escape");
   await expect(opening.earlyPresses).toHaveCount(0);
   await opening.button("Partition").click();
-  for (const index of [2, 3]) await mouse(page).tap(await centerOf(opening.nodes.nth(index)));
+  await expect(opening.root.locator(".press-mark.pressed-early")).toHaveCount(1);
+  for (const index of [2, 0, 3]) await mouse(page).tap(await centerOf(opening.nodes.nth(index)));
   await opening.button("Partition").click();
+  await expect(opening.root.locator(".press-mark.pressed-early")).toHaveCount(2);
   await start();
   await page.getByRole("button", { name: "Cut", exact: true }).click();
   await expect(page.locator(".story")).toContainText("You cut off N3 and N4");

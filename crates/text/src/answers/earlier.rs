@@ -92,7 +92,7 @@ fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
 
 /// Such as "N4 took over".
 pub(super) fn failover_result(failover: &Failover) -> String {
-    let Some(win) = &failover.win else { return t!("answer-result-open").into() };
+    let Some(win) = &failover.win else { return t!("failover-undecided").into() };
     let result = match failover.previous {
         None => "first",
         _ if failover.is_recovery() || win.was_leading && win.has_led_throughout => "kept",

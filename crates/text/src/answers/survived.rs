@@ -7,7 +7,7 @@ use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::accounts::actions::{ActionKind, Basis, Challenge, Reach, Situation, Watch};
-use conclave_engine::accounts::failover::{Failover, Mark};
+use conclave_engine::accounts::failover::{Choice, Failover, Mark};
 use conclave_engine::sim::{NodeSet, ProcessId};
 
 impl Teller<'_> {
@@ -67,9 +67,12 @@ impl Teller<'_> {
         let mut row = Row { is_routine: false, ..result_row(self.words, self.sim, failover)? };
         let Some(win) = &failover.win else { return Some(row) };
         let is_target = |node| self.account.actions.all().iter().any(|it| it.action.applies_to(node));
+        // Only a fixed order shows that an absent node would have won.
+        let is_ranked = matches!(win.choice, Choice::HighestId(_) | Choice::Rank { .. } | Choice::Appointed(..));
+        let was_favorite = is_ranked && win.absent.iter().any(|it| is_target(it.0));
         if win.mark < self.account.began {
             row.title = t!("answer-just-won", node = win.node);
-        } else if let Some(absences) = row.more.last_mut().filter(|_| win.absent.iter().any(|it| is_target(it.0))) {
+        } else if let Some(absences) = row.more.last_mut().filter(|_| was_favorite) {
             std::mem::swap(&mut row.text, absences);
         }
         Some(row)

@@ -73,8 +73,14 @@ impl Teller<'_> {
     }
 
     fn fate(&self, trail: &WriteTrail) -> Fate {
+        // Copies that were sent before a cut can still arrive.
+        let is_spreading = |leader| {
+            let mut copies = self.sim.messages_in_flight().filter(|flight| flight.sent_at == trail.sent.at);
+            copies.any(|it| it.message.from == leader && !self.sim.network().is_linked(leader, it.message.to))
+        };
         let is_stuck = |leader| {
             self.sim.node(leader).is_leader()
+                && !is_spreading(leader)
                 && !self.sim.facts().confirming_leaders().contains(leader)
                 && (trail.rule != Some(CommitRule::Majority) || trail.holders().len() < trail.quorum.0)
         };

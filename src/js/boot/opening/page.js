@@ -46,10 +46,10 @@ export class RecordedPage {
     });
   }
 
-  /** The number of the node that Partition begins with: the one that the action buttons name, or else the first. */
-  get targetNumber() {
+  /** The node that Partition begins with: the one that the action buttons name, or else the first. */
+  get targetNode() {
     const labels = [...this.#root.querySelectorAll(ACTION_BUTTONS)].map((button) => button.textContent);
-    return labels.join().match(/\d/)?.[0] ?? "1";
+    return this.#root.querySelectorAll(NODE)[Number(labels.join().match(/\d/)?.[0] ?? 1) - 1];
   }
 
   /** Leaves only what works without the simulator: links to other pages, and pausing the recording. */

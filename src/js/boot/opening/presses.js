@@ -124,6 +124,10 @@ export class EarlyPresses {
     const repeat = (/** @type {HTMLElement} */ control) => control.click();
     const opensPopup = button.matches(POPUPS);
     this.#add({ name: nameOf(button), label: labelOf(button), repeat, mark: button, opensPopup });
+    if (!button.matches(PICKER)) return;
+    // The simulator begins with one node ticked.
+    const node = this.#page.targetNode;
+    this.#add({ name: "", repeat() {}, mark: this.#createRing(event, node), ticks: node });
   }
 
   #togglePlayback() {
@@ -172,27 +176,34 @@ export class EarlyPresses {
     };
     const isTap = stroke.surface.matches(".stage") && Math.hypot(event.x - start.x, event.y - start.y) <= CLICK_SLOP_PX;
     const node = nodeAt(start);
-    if (isTap) this.#prepareTap(node);
-    this.#add({ name: nameOf(stroke.surface), repeat, mark: this.#createRing(start, node) });
+    const press = { name: nameOf(stroke.surface), repeat };
+    if (isTap) this.#addTap(press, start, node);
+    else this.#add({ ...press, mark: this.#createRing(start, node) });
   }
 
-  /** @param {Element} [node] A tap selects it, or ticks it after Partition. */
-  #prepareTap(node) {
+  /**
+   * @param {Press} press
+   * @param {PointerEvent} event
+   * @param {Element} [node] A tap selects it. After Partition, a tap ticks or unticks it instead.
+   */
+  #addTap(press, event, node) {
     this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
-    const picker = this.#pickerIndex;
-    if (picker < 0) {
+    const isPicking = this.#pickerIndex >= 0;
+    if (!isPicking) {
       this.#hasNodeMenu = Boolean(node);
       this.#page.showSelection([...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node));
-    } else if (node && picker === this.#presses.length - 1) {
-      // The simulator begins with a tick on the buttons' node, which the opening hasn't shown.
-      this.#addKey({ key: this.#page.targetNumber, bubbles: true });
     }
+    const tick = node && this.#presses.find(({ ticks }) => ticks === node);
+    if (!tick) return this.#add({ ...press, mark: this.#createRing(event, node), ticks: isPicking ? node : undefined });
+    tick.mark?.remove();
+    Object.assign(tick, { mark: undefined, ticks: undefined });
+    this.#add(press);
   }
 
   /**
    * Creates a ring around the node, or else around the pointer.
    *
-   * @param {PointerEvent} event
+   * @param {MouseEvent} event
    * @param {Element} [node]
    */
   #createRing({ x, y }, node) {

@@ -11,6 +11,7 @@ const NOTICE_MS = 8000;
  *   Restart instead of Crash.
  * @property {Element} [mark] Shows that the press is waiting.
  * @property {boolean} [opensPopup]
+ * @property {Element} [ticks] The node that it has ticked for Partition, until another press unticks it.
  */
 
 /**

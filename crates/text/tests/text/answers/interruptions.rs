@@ -113,7 +113,7 @@ fn a_second_crash_says_what_the_failover_waits_for_and_who_was_missing() {
     let mut player = play("bully", "at: 2s, crash: N5; at: 2050ms, crash: N4", 2);
     player.advance(100 * MILLISECOND);
     assert_story(&player, &["The scenario crashed N4", "Waiting for a timeout"]);
-    assert_eq!(earlier(&player), ["The scenario crashed leader N5. No node has taken over yet."]);
+    assert_eq!(earlier(&player), ["The scenario crashed leader N5. No winner yet."]);
     player.advance(2 * SECOND);
     assert_story(&player, &["The scenario crashed N4", "N3 won. It couldn't reach", "N4"]);
 }
@@ -142,4 +142,17 @@ fn a_timeout_that_precedes_the_last_heartbeat_is_not_credited_to_the_fault() {
 fn a_resumed_follower_reads_its_whole_inbox_before_it_counts_as_rejoined() {
     let player = play("zab", "at: 3s, pause: N1; at: 9s, resume: N1, order: inbox_first", 10);
     assert_story(&player, &["N1 rejoined", "N1 found the leader after"]);
+}
+
+#[test]
+fn the_crash_of_a_follower_is_not_the_reason_for_a_vote() {
+    let player = play("raft, first_leader: N1", "at: 2s, crash: N1; at: 2010ms, crash: N2", 4);
+    assert_story(&player, &["The scenario crashed N2", "won once it had a majority"]);
+}
+
+#[test]
+fn a_write_whose_copies_are_on_their_way_may_still_commit() {
+    let mut player = play("paxos, first_leader: N1", "at: 2s, request: x=1; at: 2002ms, isolate: N1", 2);
+    player.advance(4 * MILLISECOND);
+    assert_eq!(earlier(&player), ["The scenario sent x=1 to N1. It isn't confirmed yet."]);
 }
