@@ -226,7 +226,7 @@ answer-came-back =
        *[false] übernahm
     }
 answer-won = { $node } gewann { $after }
-answer-follows-lower-id = { $node } hat eine höhere ID als { $leader }, startet aber keine Wahl, solange Heartbeats ankommen.
+answer-follows-lower-id = { $node } wurde bei der Wahl von { $leader } übersprungen, die höhere ID zählt also erst bei der nächsten Wahl.
 answer-stepped-down = { $node } trat { $after } zurück
 answer-stepped-down-too-late = { $node } trat erst zurück, als sein Schreibzugriff schon lief
 answer-found-leader =
@@ -302,8 +302,8 @@ answer-left-over =
        *[other] haben
     } noch { $values }, ohne Commit
 answer-until-overwritten = Ein späterer Schreibvorgang bei { $leader } ersetzt so einen Wert, indem er seinen Slot belegt.
-answer-awaits-leader = Warten auf einen Leader
-answer-nobody-to-follow = Für { $nodes } gibt es noch keinen Leader.
+answer-awaits-leader = Die Führung ist noch offen
+answer-nobody-to-follow = Die Rolle von { $nodes } steht noch nicht fest.
 answer-awaits-nodes =
     { $has_found ->
         [true] Warten auf das Aufholen von { $nodes }

@@ -227,3 +227,4 @@ timeout-skipped =
        *[other] { $count } deiner Aktionen haben
     } in dieser Wiederholung kein Gegenstück. Gehe zurück, um den ursprünglichen Lauf zu sehen.
 timeout-before = Vor dieser Änderung: { $outcome }.
+timeout-now = Jetzt: { $outcome }.

@@ -578,9 +578,9 @@ failover-messages-to-crashed =
 failover-messages-uncounted = Heartbeats und Bestätigungen zählen nicht mit.
 failover-cost-writes =
     { $outages ->
-        [earlier] Mit dem vorangegangenen Ausfall war { $time } lang kein Commit möglich.
-        [several] Insgesamt { $time } lang war kein Commit möglich.
-       *[one] { $time } lang war kein Commit möglich.
+        [earlier] Mit dem vorangegangenen Ausfall war { $time } lang kein neuer Commit möglich.
+        [several] Insgesamt { $time } lang war kein neuer Commit möglich.
+       *[one] { $time } lang war kein neuer Commit möglich.
     }
 failover-cost-writes-continue = Als der Leader verloren ging, waren Commits noch blockiert.
 failover-cost-stalled = Commits sind weiterhin blockiert.

@@ -226,7 +226,7 @@ answer-came-back =
        *[false] took over
     }
 answer-won = { $node } won { $after }
-answer-follows-lower-id = { $node } has a higher ID than { $leader }, but starts no election as long as heartbeats arrive.
+answer-follows-lower-id = { $node } was skipped when { $leader } was elected, so its higher ID counts only in the next election.
 answer-stepped-down = { $node } stepped down { $after }
 answer-stepped-down-too-late = { $node } stepped down too late to stop its write
 answer-found-leader =
@@ -305,8 +305,8 @@ answer-left-over =
        *[other] hold
     } { $values }, uncommitted
 answer-until-overwritten = A later write to { $leader } will replace such a value by taking its slot.
-answer-awaits-leader = Waiting for a leader
-answer-nobody-to-follow = There is no leader for { $nodes } to follow yet.
+answer-awaits-leader = The leadership is still open
+answer-nobody-to-follow = Whether { $nodes } will lead or follow is not decided yet.
 answer-awaits-nodes =
     { $has_found ->
         [true] Waiting for { $nodes } to catch up

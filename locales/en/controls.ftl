@@ -238,3 +238,4 @@ timeout-skipped =
        *[other] { $count } of your actions have
     } no counterpart in this replay. Go back for the original run.
 timeout-before = Before this change: { $outcome }.
+timeout-now = Now: { $outcome }.

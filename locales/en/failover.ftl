@@ -578,9 +578,9 @@ failover-messages-to-crashed =
 failover-messages-uncounted = Heartbeats and acknowledgments aren't counted.
 failover-cost-writes =
     { $outages ->
-        [earlier] No write could commit for { $time }, counting the outage just before.
-        [several] No write could commit for { $time } in total.
-       *[one] No write could commit for { $time }.
+        [earlier] No new write could commit for { $time }, counting the outage just before.
+        [several] No new write could commit for { $time } in total.
+       *[one] No new write could commit for { $time }.
     }
 failover-cost-writes-continue = Writes were still blocked when the leader was lost.
 failover-cost-stalled = Writes have not resumed.

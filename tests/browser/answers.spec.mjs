@@ -70,7 +70,7 @@ test("the longest account leaves the hint and the legend in view", async ({ page
   await play.play();
   await playUntil(page, () => expect(play.title).toHaveText("No quorum"));
   await play.press("k");
-  await playUntil(page, () => expect(play.failoverRows.last()).toContainText("No write could commit"));
+  await playUntil(page, () => expect(play.failoverRows.last()).toContainText("No new write could commit"));
   await expect(play.failoverRows).toHaveCount(5);
   for (const part of [play.title, play.whyButton, play.suggestedAction, play.stage.legend])
     await expect(part).toBeInViewport({ ratio: 0.95 });

@@ -41,7 +41,10 @@ fn a_leadership_transfer_is_the_reason_for_a_win() {
             "{{algorithm: raft, nodes: 3, first_leader: 1, settings: {{preset: {preset}}}, until: 40s,
               script: [{{at: 30s, transfer: 2}}]}}"
         ));
-        assert_in_order(&text, &["planned handover", "It was told to ask", "2 of 3 votes.", "No write could commit"]);
+        assert_in_order(
+            &text,
+            &["planned handover", "It was told to ask", "2 of 3 votes.", "No new write could commit"],
+        );
     }
 }
 

@@ -31,7 +31,7 @@ fn a_replaced_broker_does_not_hide_a_later_outage() {
         {{at: 49s, heal: true}}, {{at: 50s, restart: 2}}, {{at: 50s, restart: 3}}]}}"
     );
     let report = text(&scenario);
-    assert_in_order(&report, &["Failover 2", "No write could commit for 30.1 s."]);
+    assert_in_order(&report, &["Failover 2", "No new write could commit for 30.1 s."]);
     assert!(!report.contains("was active") && !report.contains("leaderless"), "{report}");
     let outages = &summary(&scenario, &[])["write_outages"];
     assert_eq!(lengths(outages), [8_042, 30_066]);

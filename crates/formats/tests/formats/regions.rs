@@ -143,7 +143,7 @@ fn the_headline_gives_the_failover_time_and_the_write_latency() {
         let failover = ended_at / MILLISECOND - 1_000;
         let rows = headline(&Words::for_algorithm("raft"), sim.as_ref()).account.unwrap().rows;
         let details: String = rows.iter().map(|row| row.in_full()).collect();
-        assert!(details.contains(&format!("No write could commit for {failover} ms.")), "{script}: {details}");
+        assert!(details.contains(&format!("No new write could commit for {failover} ms.")), "{script}: {details}");
         assert!(details.contains("Write latency is now 140 ms."), "{script}: {details}");
     }
     let same_leader = details(run(&with_script("{ at: 1s, crash: north }"), 4_000).as_ref());

@@ -5,6 +5,7 @@ use crate::ui::browser::loading::lazy_view::Lazy;
 use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::scope::scoped;
 use crate::ui::session::{Session, autosave};
+use conclave_engine::sim::Simulation;
 use conclave_state::timeout_tuning::{Timeout, replay};
 use conclave_text::failover::tell;
 use conclave_text::{format_exact_range, format_percent, t};
@@ -29,13 +30,12 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
     let timeout_stops = timeouts.iter().map(|choice| format_exact_range(choice.range)).collect();
     let loss_stops = losses.iter().map(|&loss| format_percent(loss)).collect();
     let has_faults = !original.actions.is_empty();
-    let outcome = session.with_sim(|sim| {
-        let failover = sim.accounts().latest_failover().filter(|it| it.previous.is_some() && !it.is_stall)?;
-        tell(&session.words(), sim, failover).outcome
-    });
+    let before = session.with_sim(|sim| last_outcome(session, sim));
     let comparison = move || {
-        let outcome = outcome.clone().filter(|_| (timeout.get(), loss.get()) != start)?;
-        Some(t!("timeout-before", outcome) + " ")
+        let outcome = before.clone().filter(|_| (timeout.get(), loss.get()) != start)?;
+        let now = session.with_sim_tracked(|sim| last_outcome(session, sim));
+        let now = now.map(|outcome| t!("timeout-now", outcome) + " ").unwrap_or_default();
+        Some(format!("{} {now}", t!("timeout-before", outcome)))
     };
     let choice = Signal::derive(move || (timeouts[timeout.get()].clone(), losses[loss.get()]));
     let on_change = Callback::new(move |()| {
@@ -55,6 +55,12 @@ pub fn TimeoutSliders(session: Session) -> impl IntoView {
         <div class="timeout-costs"><Lazy load=move || load_costs(session, choice)/></div>
         <p class="menu-note">{comparison}{t!("timeout-note", has_faults)}</p>
     })
+}
+
+/// The result of the latest failover that a fault caused. A short timeout adds others, which are no fair comparison.
+fn last_outcome(session: Session, sim: &dyn Simulation) -> Option<String> {
+    let failover = sim.accounts().failovers().iter().rfind(|it| !it.is_stall && !it.cause.faults.is_empty())?;
+    tell(&session.words(), sim, failover).outcome
 }
 
 #[component]

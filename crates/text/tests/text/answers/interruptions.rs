@@ -3,6 +3,7 @@
 use super::helpers::{assert_story, earlier, story};
 use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
 use conclave_engine::sim::{MILLISECOND, SECOND};
+use conclave_text::answers::earlier_accounts;
 use conclave_text::failover::tell;
 use conclave_text::{Topic, describe_event};
 
@@ -32,7 +33,7 @@ fn a_heal_during_a_failover_says_what_became_of_the_old_leader() {
 #[test]
 fn a_ring_says_why_the_highest_id_follows() {
     let player = play("ring", "at: 3s, crash: N5; at: 9s, restart: N5", 12);
-    assert_story(&player, &["N5 rejoined", "N5 has a higher ID than N4, but starts no election"]);
+    assert_story(&player, &["N5 rejoined", "N5 was skipped when N4 was elected"]);
 }
 
 #[test]
@@ -155,4 +156,12 @@ fn a_write_whose_copies_are_on_their_way_may_still_commit() {
     let mut player = play("paxos, first_leader: N1", "at: 2s, request: x=1; at: 2002ms, isolate: N1", 2);
     player.advance(4 * MILLISECOND);
     assert_eq!(earlier(&player), ["The scenario sent x=1 to N1. It isn't confirmed yet."]);
+}
+
+#[test]
+fn an_interrupted_election_does_not_get_two_message_counts() {
+    let player = play("bully", "at: 2s, timeout_now: N3; at: 2005ms, crash: N3", 4);
+    let folded = earlier_accounts(&words(&player), player.sim(), 50).accounts;
+    assert!(folded[0].rows.iter().all(|row| !row.title.contains("messages")), "{folded:?}");
+    assert!(story(&player).contains("crashed N3") && !story(&player).contains("messages"), "{}", story(&player));
 }

@@ -39,7 +39,7 @@ fn split_votes_share_one_row() {
     let player = play("raft", "at: 5s, crash: leader; at: 12s, isolate: leader", 14);
     assert_tells(
         &player,
-        &["Two attempts failed.", "split the vote", "N3 won term 5.", "No write could commit for 640 ms."],
+        &["Two attempts failed.", "split the vote", "N3 won term 5.", "No new write could commit for 640 ms."],
     );
 }
 
@@ -83,7 +83,7 @@ fn a_paused_majority_is_an_unfinished_failover() {
     );
     player.apply_action(Fault::Resume(Target::Follower, ResumeOrder::InboxFirst));
     player.advance(SECOND);
-    assert_tells(&player, &["N2 kept the leadership. You resumed N", "No write could commit for 1,000 ms."]);
+    assert_tells(&player, &["N2 kept the leadership. You resumed N", "No new write could commit for 1,000 ms."]);
 }
 
 #[test]

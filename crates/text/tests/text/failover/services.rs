@@ -107,7 +107,7 @@ fn a_kafka_leader_without_its_controller_cannot_commit_once_a_replica_is_gone() 
         let failover = player.sim().accounts().latest_failover().unwrap();
         let outages = player.sim().accounts().cost(failover).writes.unwrap().outages;
         assert_eq!(outages.iter().map(|it| it.from).collect::<Vec<_>>(), [5_300_000], "{fault}");
-        assert_tells(&player, &["No write could commit for"]);
+        assert_tells(&player, &["No new write could commit for"]);
     }
 }
 

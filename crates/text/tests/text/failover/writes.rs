@@ -111,7 +111,7 @@ fn a_view_without_rows_says_that_the_isr_is_below_its_minimum() {
 fn a_failover_includes_the_stall_that_its_winner_begins_with() {
     let script = "at: 5s, crash: 3; at: 20s, crash: 1; at: 40s, restart: 3";
     assert_tells(&play(KAFKA, script, 35), &["N2 was appointed", "Writes have not resumed"]);
-    assert_tells(&play(KAFKA, script, 45), &["No write could commit for 22.2 s.", "N2 led but couldn't commit"]);
+    assert_tells(&play(KAFKA, script, 45), &["No new write could commit for 22.2 s.", "N2 led but couldn't commit"]);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use conclave_engine::sim::cluster::term_and_role::RoleState;
 use conclave_engine::sim::journal::Mark;
 use conclave_engine::sim::{Event, EventKind, Fault, Micros, Note, ProcessId, Role, Simulation};
 use conclave_text::answers::{earlier_accounts, tell_entry};
-use conclave_text::failover::{Row, RowKind};
+use conclave_text::failover::Row;
 use conclave_text::{format_duration, printed_span};
 
 const WINS: [&str; 6] = [" won", " took over", " was promoted", " acquired ", " was appointed", " was next in the"];
@@ -196,7 +196,8 @@ fn check_account(sim: &dyn Simulation, entry: &Entry, rows: &[Row], is_settled: 
         return Err("it ignores the repaired node".into());
     }
     let is_healthy = sim.leader().is_some() && sim.network().cut_count == 0 && sim.nodes().all(|node| node.is_up());
-    let is_waiting = |row: &Row| row.kind == RowKind::Pending && row.title.starts_with("Waiting");
+    let is_waiting =
+        |row: &Row| ["Waiting", "The leadership is still open"].iter().any(|start| row.title.starts_with(start));
     if is_settled && is_healthy && rows.iter().any(is_waiting) { Err("it is still waiting".into()) } else { Ok(()) }
 }
 
