@@ -82,6 +82,7 @@ answer-still-blocked =
         [true] war
        *[false] ist
     } weiterhin blockiert
+answer-during-failover = Der Failover von { $leader } hatte schon begonnen.
 answer-just-won = { $node } hatte gerade gewonnen
 answer-group =
     { $is_enough ->

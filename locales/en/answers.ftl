@@ -84,6 +84,7 @@ answer-still-blocked =
         [true] were
        *[false] are
     } still blocked
+answer-during-failover = { $leader }'s failover had already begun.
 answer-just-won = { $node } had just won
 answer-group =
     { $is_enough ->

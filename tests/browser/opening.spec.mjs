@@ -218,6 +218,21 @@ test("early typing and the focus carry over", async ({ page }) => {
   await expect(page.getByLabel("Search", { exact: true })).toHaveValue("fencing");
 });
 
+test("a tap doesn't cancel an early drag whose code is still downloading", async ({ page }) => {
+  const [opening, pointer] = [new Opening(page), mouse(page)];
+  const start = await openEarly(page);
+  const gestureCode = await holdDownloads(page, /-gestures\.wasm$/);
+  await expect(opening.title).toBeVisible();
+  const node = await centerOf(opening.nodes.first());
+  await pointer.hold(node, offset(node, -160, 0));
+  await pointer.release();
+  await opening.root.locator(".stage").click({ position: { x: 5, y: 5 } });
+  await start();
+  await waitInPage(page, 200);
+  gestureCode.release();
+  await expect(new PlayPage(page).stage.sides).toContainText("1 of 5");
+});
+
 test("a drag that begins in the opening and ends after the handover cuts the node off", async ({ page }) => {
   const [opening, pointer] = [new Opening(page), mouse(page)];
   const start = await openEarly(page);

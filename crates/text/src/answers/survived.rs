@@ -46,6 +46,7 @@ impl Teller<'_> {
 
     /// Single-decree Paxos has no leader to lose, and a `failover` has lost it already.
     fn tell_leaderless(&self, failover: Option<&Failover>) -> Told {
+        let context = failover.and_then(|it| it.previous).map(|leader| t!("answer-during-failover", leader));
         let (result, row) = match (failover.or(self.sim.accounts().latest_failover()), self.account.situation.basis) {
             (Some(failover), _) => (failover_result(failover), self.failover_row(failover)),
             (None, Basis::Majority { has, needs, total }) => {
@@ -58,7 +59,7 @@ impl Teller<'_> {
         Told {
             title: None,
             result: result + ".",
-            rows: [self.action_row(String::new())].into_iter().chain(row).collect(),
+            rows: [self.action_row(context.unwrap_or_default())].into_iter().chain(row).collect(),
         }
     }
 

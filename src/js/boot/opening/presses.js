@@ -178,7 +178,7 @@ export class EarlyPresses {
     const node = nodeAt(start);
     const press = { name: nameOf(stroke.surface), repeat };
     if (isTap) this.#addTap(press, start, node);
-    else this.#add({ ...press, mark: this.#createRing(start, node) });
+    else this.#add({ ...press, mark: this.#createRing(start, node), isDrag: stroke.surface.matches(".stage") });
   }
 
   /**

@@ -11,6 +11,7 @@ const NOTICE_MS = 8000;
  *   Restart instead of Crash.
  * @property {Element} [mark] Shows that the press is waiting.
  * @property {boolean} [opensPopup]
+ * @property {boolean} [isDrag] The simulator drops a drag if the next press comes while its code is downloading.
  * @property {Element} [ticks] The node that it has ticked for Partition, until another press unticks it.
  */
 
@@ -37,19 +38,25 @@ export async function replay(root, app, earlyPresses) {
   if (focused) find(nameOf(focused))?.focus();
   if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
   const [done, skipped] = [new Set(), new Set()];
-  for (const { control, repeat, label } of presses) {
+  for (const { control, repeat, label, isDrag } of presses) {
     const isValid = control && (!label || (control.checkVisibility() && labelOf(control) === label));
     if (isValid) repeat(control);
     (isValid ? done : skipped).add(label);
     await new Promise(requestAnimationFrame);
+    if (isDrag) await downloadsFinished();
+    if (control && label && labelOf(control) !== label) control.classList.remove("pressed-early");
   }
   // The second half of a double click asks for nothing new.
   reportSkipped(app, [...skipped.difference(done)].filter(Boolean));
-  while (document.documentElement.hasAttribute("data-downloading")) await new Promise(requestAnimationFrame);
+  await downloadsFinished();
   for (const mark of marks) {
     if (mark.matches(".press-mark")) mark.remove();
     else mark.classList.remove("pressed-early");
   }
+}
+
+async function downloadsFinished() {
+  while (document.documentElement.hasAttribute("data-downloading")) await new Promise(requestAnimationFrame);
 }
 
 /**

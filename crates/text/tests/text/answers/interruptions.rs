@@ -113,7 +113,7 @@ fn a_stopped_candidate_did_not_give_up_and_its_leader_did_not_carry_on() {
 fn a_second_crash_says_what_the_failover_waits_for_and_who_was_missing() {
     let mut player = play("bully", "at: 2s, crash: N5; at: 2050ms, crash: N4", 2);
     player.advance(100 * MILLISECOND);
-    assert_story(&player, &["The scenario crashed N4", "Waiting for a timeout"]);
+    assert_story(&player, &["The scenario crashed N4. N5's failover had already begun.", "Waiting for a timeout"]);
     assert_eq!(earlier(&player), ["The scenario crashed leader N5. No winner yet."]);
     player.advance(2 * SECOND);
     assert_story(&player, &["The scenario crashed N4", "N3 won. It couldn't reach", "N4"]);
