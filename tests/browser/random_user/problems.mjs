@@ -11,7 +11,8 @@ const MESSAGE_IDS = readMessageIds();
 function readMessageIds() {
   const files = readdirSync(repoPath("locales/en")).filter((name) => name.endsWith(".ftl"));
   const source = files.map((name) => readRepoFile(`locales/en/${name}`)).join("\n");
-  const words = new Set(source.replace(/^#.*|^\S+ =|\{[^}\n]*\}/gm, "").match(/[\w-]+/g));
+  const shown = source.replace(/^#.*|^\S+ =|\{[^}\n]*\}/gm, "") + readRepoFile("assets/logs/example.log");
+  const words = new Set(shown.match(/[\w-]+/g));
   return new Set(source.match(/^[a-z]\w*(-\w+)+(?= =)/gm).filter((id) => !words.has(id)));
 }
 
