@@ -271,7 +271,11 @@ failover-awaits-silence = Die letzten Nachrichten von { $leader } sind noch zu d
 
 failover-attempts-failed = { $count } Versuche scheiterten
 failover-failed-to-win = { $node } scheiterte in { $term }
-failover-never-took-over = { $node } wurde bestimmt, übernahm aber nie
+failover-never-took-over =
+    { $node } { $service ->
+        [queue] war als Nächster an der Reihe
+       *[other] wurde bestimmt
+    }, übernahm aber nie
 failover-led-briefly = Der Sieg von { $node } hielt nicht
 failover-election-restarted = Die Wahl musste neu beginnen
 failover-blocked = { $time } lang war keine Übernahme möglich

@@ -271,7 +271,11 @@ failover-awaits-silence = { $leader }'s last messages are still on their way to 
 
 failover-attempts-failed = { $count } attempts failed
 failover-failed-to-win = { $node } failed to win { $term }
-failover-never-took-over = { $node } was chosen, but never took over
+failover-never-took-over =
+    { $node } { $service ->
+        [queue] was next in line
+       *[other] was chosen
+    }, but never took over
 failover-led-briefly = { $node }'s win didn't last
 failover-election-restarted = The election had to start again
 failover-blocked = No takeover was possible for { $time }

@@ -1,7 +1,7 @@
 //! Charges the messages of each election to the account that explains it, where the highest ID wins.
 
 use super::Accounts;
-use super::actions::ActionAccount;
+use super::actions::{ActionAccount, Effect};
 use super::failover::Failover;
 use crate::sim::EventId;
 use crate::sim::facts::{Election, MessageCounts};
@@ -45,6 +45,11 @@ impl Accounts<'_> {
 
     /// The messages of an election that the action started, and that the leader survived.
     pub fn action_messages(self, account: &ActionAccount) -> Option<MessageCost> {
+        let ended = match &account.effect {
+            Effect::Recovery(recovery) => recovery.ended,
+            Effect::Survived(watch) => watch.settled,
+            _ => return None,
+        };
         let later = &self.actions()[self.actions().partition_point(|other| other.began <= account.began)..];
         let next = later.iter().find(|other| other.is_fault_or_repair()).map_or(EventId::MAX, |next| next.began.event);
         let is_in_failover = |event: EventId| {
@@ -55,7 +60,7 @@ impl Accounts<'_> {
             (account.began.event..next).contains(&election.first_event)
                 && election.winner.is_none()
                 && !is_in_failover(election.first_event)
-                && account.is_fault_or_repair()
+                && ended.is_none_or(|ended| election.first_event <= ended.event)
         })
     }
 

@@ -197,6 +197,11 @@ pub(crate) fn result_row(words: &Words, sim: &dyn Simulation, failover: &Failove
     teller.win().or_else(|| teller.missing()).or_else(|| teller.progress())
 }
 
+/// The cost of a failover, if it includes a split brain or lost data.
+pub(crate) fn alarming_row(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
+    Teller { words, sim, failover, service: service_kind(sim) }.cost_rows().into_iter().find(|row| row.is_alarming)
+}
+
 /// The catalogs' selector for what keeps track of the leader.
 pub(crate) fn service_kind(sim: &dyn Simulation) -> &'static str {
     match sim.service_record() {

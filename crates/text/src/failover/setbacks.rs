@@ -47,7 +47,7 @@ impl Teller<'_> {
         match (defeat, attempt.term) {
             (Defeat::SplitVote(_), _) => t!("headline-split-vote", in_term = self.words.in_term(attempt.term)),
             (Defeat::Unseated, _) => t!("failover-led-briefly", node = attempt.node),
-            _ if self.sim.has_service() => t!("failover-never-took-over", node = attempt.node),
+            _ if self.sim.has_service() => t!("failover-never-took-over", node = attempt.node, service = self.service),
             (_, Some(term)) => t!("failover-failed-to-win", node = attempt.node, term = self.words.term(term)),
             (_, None) => t!("failover-election-restarted").into(),
         }

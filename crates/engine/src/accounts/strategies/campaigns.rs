@@ -135,6 +135,10 @@ impl Failover {
         let rival = self.defeats().rfind(|(other, mark, _)| other.node != node && mark.at > began);
         let round = |term: Option<Term>| term.map(|term| term.number);
         let is_ordered = own.is_some_and(|attempt| attempt.is_ordered);
+        // A candidate that is cut off has no attempt, though it may have asked earlier.
+        let is_unheard = |other: &Candidacy| {
+            (self.since.at..began).contains(&other.from) && self.attempts.iter().all(|it| it.node != other.node)
+        };
         let head = match rival {
             _ if !is_ordered
                 && electorate.len() > 1
@@ -148,6 +152,7 @@ impl Failover {
             }
             Some((_, _, Defeat::Preempted | Defeat::Unseated)) => Head::Higher,
             _ if is_ordered => Head::Ordered,
+            _ if sim.facts().candidacies().recent().iter().any(is_unheard) => Head::Faster,
             _ if !self.stalls.is_empty() || self.defeats().any(|(other, ..)| other.began.at < began) => Head::Next,
             _ => Head::First,
         };

@@ -165,3 +165,31 @@ fn an_interrupted_election_does_not_get_two_message_counts() {
     assert!(folded[0].rows.iter().all(|row| !row.title.contains("messages")), "{folded:?}");
     assert!(story(&player).contains("crashed N3") && !story(&player).contains("messages"), "{}", story(&player));
 }
+
+#[test]
+fn a_restart_is_not_charged_for_later_false_alarms() {
+    let script = "at: 1s, crash: N3; at: 2s, link: {from: 5, to: 1, loss: 60%}; at: 2010ms, restart: N3";
+    let mut player = play("bully", script, 3);
+    let told = story(&player);
+    player.advance(20 * SECOND);
+    assert!(told.contains("N3 rejoined") && told.contains("messages"), "{told}");
+    assert_eq!(story(&player), told);
+}
+
+#[test]
+fn a_split_brain_is_told_beside_a_fault_during_its_failover() {
+    let player = play("bully", "at: 2s, isolate: N5; at: 2050ms, crash: N1", 5);
+    assert_story(&player, &["The scenario crashed N1", "N4 won", "More than one leader can write"]);
+}
+
+#[test]
+fn a_winner_did_not_ask_first_if_an_isolated_candidate_asked_earlier() {
+    let script = "at: 1s, isolate: N3; at: 2s, crash: N1; at: 2010ms, timeout_now: N3";
+    assert_tells(&play("raft, first_leader: N1", script, 4), &["It reached the voters first"]);
+}
+
+#[test]
+fn a_zookeeper_client_that_never_learned_of_its_turn_was_only_next_in_line() {
+    let player = play("zookeeper, first_leader: N1", "at: 4s, crash: N1; at: 4010ms, crash: N3", 12);
+    assert_tells(&player, &["N3 was next in line, but never took over"]);
+}
