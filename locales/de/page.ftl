@@ -3,7 +3,8 @@ page-title = Conclave: Leader-Wahl als Simulation
 page-description = Ein interaktiver Simulator für Leader-Wahlen. Lass Knoten abstürzen und partitioniere das Netzwerk, um Neuwahlen, Split Brain und Fencing in Raft, Paxos, Zab und fünf weiteren Algorithmen zu sehen.
 page-loading = Der Simulator wird geladen
 page-press-received = Einen Moment, der Simulator lädt noch.
-page-press-skipped = Übersprungen, weil eine frühere Aktion die Schaltflächen geändert hat: { $buttons }
+page-press-skipped = Übersprungen, weil eine frühere Aktion die Seite geändert hat: { $buttons }
+page-press-picture = deine Geste im Bild
 page-noscript = Conclave läuft in deinem Browser und braucht JavaScript und WebAssembly.
 page-noscript-guide = Den Guide zur Leader-Wahl kannst du auch ohne beides lesen.
 

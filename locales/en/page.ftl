@@ -9,7 +9,8 @@ page-loading = Loading the simulator
 # Shown if the user presses something while the recorded opening plays.
 page-press-received = One moment, the simulator is still loading.
 # Shown once the simulator has loaded. $buttons lists their labels.
-page-press-skipped = Skipped, because your earlier action changed the buttons: { $buttons }
+page-press-skipped = Skipped, because your earlier action changed the page: { $buttons }
+page-press-picture = your gesture in the picture
 page-noscript = Conclave runs in your browser and needs JavaScript and WebAssembly.
 page-noscript-guide = You can read the guide to leader election without them.
 

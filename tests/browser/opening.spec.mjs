@@ -233,6 +233,24 @@ test("a tap doesn't cancel an early drag whose code is still downloading", async
   await expect(new PlayPage(page).stage.sides).toContainText("1 of 5");
 });
 
+test("after an early drag, a tap follows its node and a second drag is reported as skipped", async ({ page }) => {
+  const [opening, play, pointer] = [new Opening(page), new PlayPage(page), mouse(page)];
+  await page.addInitScript(playUpTo, 500);
+  const start = await openEarly(page);
+  await expect(opening.title).toBeVisible();
+  for (const index of [0, 1]) {
+    const node = await centerOf(opening.nodes.nth(index));
+    await pointer.hold(node, offset(node, index ? 160 : -160, 0));
+    await pointer.release();
+  }
+  await pointer.tap(await centerOf(opening.nodes.nth(3)));
+  await opening.button("Crash N4").click();
+  await start();
+  await expect(page.locator(".stage .notice")).toHaveText(/^Skipped.*: your gesture in the picture$/);
+  await expect(play.stage.crashedNodes).toHaveAccessibleName(/^N4/);
+  await expect(play.stage.sides).toContainText("1 of 5");
+});
+
 test("a drag that begins in the opening and ends after the handover cuts the node off", async ({ page }) => {
   const [opening, pointer] = [new Opening(page), mouse(page)];
   const start = await openEarly(page);

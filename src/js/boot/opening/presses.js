@@ -170,9 +170,15 @@ export class EarlyPresses {
     this.#stroke = undefined;
     if (!stroke || event.type !== "pointerup") return;
     const [start] = stroke.events;
-    const repeat = (/** @type {HTMLElement} */ control) => {
-      for (const original of stroke.events) control.dispatchEvent(new PointerEvent(original.type, original));
-      control.dispatchEvent(new PointerEvent("click", event));
+    /** @type {Press["repeat"]} */
+    const repeat = (control, point) => {
+      const send = (/** @type {string} */ type, /** @type {PointerEvent} */ original) => {
+        const { pointerId, pointerType, button, buttons } = original;
+        const moved = point && { pointerId, pointerType, button, buttons, clientX: point.x, clientY: point.y };
+        control.dispatchEvent(new PointerEvent(type, moved ? { ...moved, isPrimary: true, bubbles: true } : original));
+      };
+      for (const original of stroke.events) send(original.type, original);
+      send("click", event);
     };
     const isTap = stroke.surface.matches(".stage") && Math.hypot(event.x - start.x, event.y - start.y) <= CLICK_SLOP_PX;
     const node = nodeAt(start);
@@ -189,9 +195,11 @@ export class EarlyPresses {
   #addTap(press, event, node) {
     this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
     const isPicking = this.#pickerIndex >= 0;
+    const index = [...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node);
+    if (node) press.nodeIndex = index;
     if (!isPicking) {
       this.#hasNodeMenu = Boolean(node);
-      this.#page.showSelection([...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node));
+      this.#page.showSelection(index);
     }
     const tick = node && this.#presses.find(({ ticks }) => ticks === node);
     if (!tick) return this.#add({ ...press, mark: this.#createRing(event, node), ticks: isPicking ? node : undefined });

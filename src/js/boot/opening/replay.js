@@ -1,4 +1,5 @@
 // Repeats the opening's presses on the same controls of the simulator.
+import { NODE } from "./page.js";
 
 const CONTROLS = "button, a, input, select, [role=slider], .stage";
 const NOTICE_MS = 8000;
@@ -6,7 +7,8 @@ const NOTICE_MS = 8000;
 /**
  * @typedef {object} Press
  * @property {string} name Identifies the control. It is empty for a key.
- * @property {(control: HTMLElement) => void} repeat
+ * @property {(control: HTMLElement, point?: { x: number, y: number }) => void} repeat `point` moves a tap.
+ * @property {number} [nodeIndex] The node that was tapped.
  * @property {string} [label] What a button said that it does. After an earlier press, it may do something else, such as
  *   Restart instead of Crash.
  * @property {Element} [mark] Shows that the press is waiting.
@@ -38,10 +40,16 @@ export async function replay(root, app, earlyPresses) {
   if (focused) find(nameOf(focused))?.focus();
   if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
   const [done, skipped] = [new Set(), new Set()];
-  for (const { control, repeat, label, isDrag } of presses) {
-    const isValid = control && (!label || (control.checkVisibility() && labelOf(control) === label));
-    if (isValid) repeat(control);
-    (isValid ? done : skipped).add(label);
+  for (const { control, repeat, label, isDrag, nodeIndex } of presses) {
+    // A partition rearranges the nodes. A tap follows its node, but any other stroke has lost its meaning.
+    if (control?.matches(".stage") && control.querySelector(".st-part-backdrop > *")) {
+      if (nodeIndex === undefined) skipped.add("{{page-press-picture}}");
+      else repeat(control, await restingCenter(control.querySelectorAll(NODE)[nodeIndex]));
+    } else {
+      const isValid = control && (!label || (control.checkVisibility() && labelOf(control) === label));
+      if (isValid) repeat(control);
+      (isValid ? done : skipped).add(label);
+    }
     await new Promise(requestAnimationFrame);
     if (isDrag) await downloadsFinished();
     if (control && label && labelOf(control) !== label) control.classList.remove("pressed-early");
@@ -53,6 +61,14 @@ export async function replay(root, app, earlyPresses) {
     if (mark.matches(".press-mark")) mark.remove();
     else mark.classList.remove("pressed-early");
   }
+}
+
+/** @param {Element} node */
+async function restingCenter(node) {
+  const moves = node.closest(".st-node")?.getAnimations() ?? [];
+  await Promise.allSettled(moves.map((move) => move.finished));
+  const { x, y, width, height } = node.getBoundingClientRect();
+  return { x: x + width / 2, y: y + height / 2 };
 }
 
 async function downloadsFinished() {
