@@ -130,7 +130,7 @@ answer-awaits-effect = Noch ist es offen
 answer-may-depose =
     { $is_command ->
         [true] Der Befehl hat womöglich noch nicht seine volle Wirkung.
-       *[false] { $leader } bleibt Leader, sofern kein Timer vor der nächsten Nachricht abläuft.
+       *[false] Die nächsten Nachrichten und Timeouts werden zeigen, ob { $leader } Leader bleibt.
     }
 answer-kept-majority = { $leader } behielt seine Mehrheit
 answer-kept =
@@ -382,7 +382,7 @@ answer-still-stored =
         [one] hat
        *[other] haben
     } noch eine Kopie
-answer-may-survive = Ob der Wert bleibt, hängt vom nächsten Leader und von späteren Schreibvorgängen ab.
+answer-may-survive = Der Wert ist nicht committet und kann noch behalten oder verworfen werden.
 answer-client-refused = Der Client erhielt von { $node } einen Fehler
 answer-client-unsure = Der Client kennt den Ausgang nicht
 answer-gave-up = { $node } konnte nicht bestätigen: { $reason }.

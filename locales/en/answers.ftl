@@ -132,7 +132,7 @@ answer-awaits-effect = Too early to tell
 answer-may-depose =
     { $is_command ->
         [true] The command may not have had its full effect yet.
-       *[false] { $leader } stays the leader unless a timer runs out before the next message arrives.
+       *[false] The next messages and timeouts will show whether { $leader } stays the leader.
     }
 answer-kept-majority = { $leader } kept its majority
 answer-kept =
@@ -385,7 +385,7 @@ answer-still-stored =
         [one] has
        *[other] have
     } a copy
-answer-may-survive = Whether it survives depends on who leads next, and on later writes.
+answer-may-survive = The write isn't committed, so it may yet be kept or discarded.
 answer-client-refused = The client got an error from { $node }
 answer-client-unsure = The client doesn't know the outcome
 answer-gave-up = { $node } couldn't confirm it: { $reason }.

@@ -50,7 +50,10 @@ fn lock_delay(sim: &dyn Simulation) -> Option<Micros> {
 
 fn choice(sim: &dyn Simulation, failover: &Failover, node: ProcessId) -> Option<Choice> {
     let state = sim.replication();
-    let holds_lease = failover.detection.is_some_and(|it| (it.process, it.means) == (node, Means::OwnLease));
+    // An expiry would have replaced the leader's own step-down as the detection.
+    let holds_lease = failover
+        .detection
+        .is_some_and(|it| it.process == node && matches!(it.means, Means::OwnLease | Means::SteppedDown(_)));
     if state.as_ref().map_or(holds_lease, |state| state.has_kept_key) {
         return Some(Choice::KeptKey);
     }

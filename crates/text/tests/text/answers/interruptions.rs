@@ -193,3 +193,9 @@ fn a_zookeeper_client_that_never_learned_of_its_turn_was_only_next_in_line() {
     let player = play("zookeeper, first_leader: N1", "at: 4s, crash: N1; at: 4010ms, crash: N3", 12);
     assert_tells(&player, &["N3 was next in line, but never took over"]);
 }
+
+#[test]
+fn a_holder_that_stepped_down_takes_its_own_lease_without_a_race() {
+    let player = play("lease, seed: 8", "at: 5009ms, isolate: N4; at: 7232ms, heal: true", 9);
+    assert_story(&player, &["N4 came back and won again", "The lease still named it"]);
+}
