@@ -251,6 +251,23 @@ test("after an early drag, a tap follows its node and a second drag is reported 
   await expect(play.stage.sides).toContainText("1 of 5");
 });
 
+test("early keys replace a waiting dialog, which would block them", async ({ page }) => {
+  const start = await openEarly(page);
+  await new Opening(page).button("Share").click();
+  await page.keyboard.type("2k");
+  await start();
+  await expect(new PlayPage(page).stage.crashedNodes).toHaveAccessibleName(/^N2/);
+});
+
+test("a menu whose button an early Partition has replaced doesn't open", async ({ page }) => {
+  const opening = new Opening(page);
+  const start = await openEarly(page);
+  await opening.button("Partition").click();
+  await opening.button("More").click();
+  await start();
+  await expect(page.locator(".stage .notice")).toHaveText(/^Skipped.*: More/);
+});
+
 test("a drag that begins in the opening and ends after the handover cuts the node off", async ({ page }) => {
   const [opening, pointer] = [new Opening(page), mouse(page)];
   const start = await openEarly(page);

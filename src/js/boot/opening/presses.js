@@ -86,9 +86,14 @@ export class EarlyPresses {
     this.#setPresses([...this.#presses, press]);
   }
 
+  /** A menu or a dialog would block the presses after it. */
+  #cancelPopups() {
+    this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
+  }
+
   /** A node's menu opens and closes again, because that leaves the node selected. */
   #closePopups() {
-    this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
+    this.#cancelPopups();
     if (this.#hasNodeMenu) this.#addKey({ key: "Escape", bubbles: true });
     this.#hasNodeMenu = false;
   }
@@ -123,8 +128,9 @@ export class EarlyPresses {
     if (button.matches(`${OPENERS}, ${PICKER}`) && this.#presses.some(({ mark }) => mark === button)) return;
     const repeat = (/** @type {HTMLElement} */ control) => control.click();
     const opensPopup = button.matches(POPUPS);
-    this.#add({ name: nameOf(button), label: labelOf(button), repeat, mark: button, opensPopup });
-    if (!button.matches(PICKER)) return;
+    const isPicker = button.matches(PICKER);
+    this.#add({ name: nameOf(button), label: labelOf(button), repeat, mark: button, opensPopup, isAwaited: isPicker });
+    if (!isPicker) return;
     // The simulator begins with one node ticked.
     const node = this.#page.targetNode;
     this.#add({ name: "", repeat() {}, mark: this.#createRing(event, node), ticks: node });
@@ -169,6 +175,7 @@ export class EarlyPresses {
     this.#releasedAt = performance.now();
     this.#stroke = undefined;
     if (!stroke || event.type !== "pointerup") return;
+    this.#cancelPopups();
     const [start] = stroke.events;
     /** @type {Press["repeat"]} */
     const repeat = (control, point) => {
@@ -184,7 +191,7 @@ export class EarlyPresses {
     const node = nodeAt(start);
     const press = { name: nameOf(stroke.surface), repeat };
     if (isTap) this.#addTap(press, start, node);
-    else this.#add({ ...press, mark: this.#createRing(start, node), isDrag: stroke.surface.matches(".stage") });
+    else this.#add({ ...press, mark: this.#createRing(start, node), isAwaited: stroke.surface.matches(".stage") });
   }
 
   /**
@@ -193,7 +200,6 @@ export class EarlyPresses {
    * @param {Element} [node] A tap selects it. After Partition, a tap ticks or unticks it instead.
    */
   #addTap(press, event, node) {
-    this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
     const isPicking = this.#pickerIndex >= 0;
     const index = [...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node);
     if (node) press.nodeIndex = index;
@@ -233,6 +239,7 @@ export class EarlyPresses {
     const field = this.#root.querySelector("input");
     if (event.key === "/" && field?.offsetParent) return field.focus();
     if (event.repeat) return;
+    this.#cancelPopups();
     if (event.key === " ") return this.#togglePlayback();
     const node = Number(event.key) - 1;
     if (this.#root.querySelectorAll(NODE)[node]) this.#page.showSelection(node);

@@ -13,7 +13,7 @@ const NOTICE_MS = 8000;
  *   Restart instead of Crash.
  * @property {Element} [mark] Shows that the press is waiting.
  * @property {boolean} [opensPopup]
- * @property {boolean} [isDrag] The simulator drops a drag if the next press comes while its code is downloading.
+ * @property {boolean} [isAwaited] It changes what the next press hits, but only once its code has downloaded.
  * @property {Element} [ticks] The node that it has ticked for Partition, until another press unticks it.
  */
 
@@ -40,7 +40,7 @@ export async function replay(root, app, earlyPresses) {
   if (focused) find(nameOf(focused))?.focus();
   if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
   const [done, skipped] = [new Set(), new Set()];
-  for (const { control, repeat, label, isDrag, nodeIndex } of presses) {
+  for (const { control, repeat, label, isAwaited, nodeIndex } of presses) {
     // A partition rearranges the nodes. A tap follows its node, but any other stroke has lost its meaning.
     if (control?.matches(".stage") && control.querySelector(".st-part-backdrop > *")) {
       if (nodeIndex === undefined) skipped.add("{{page-press-picture}}");
@@ -51,7 +51,7 @@ export async function replay(root, app, earlyPresses) {
       (isValid ? done : skipped).add(label);
     }
     await new Promise(requestAnimationFrame);
-    if (isDrag) await downloadsFinished();
+    if (isAwaited) await downloadsFinished();
     if (control && label && labelOf(control) !== label) control.classList.remove("pressed-early");
   }
   // The second half of a double click asks for nothing new.
