@@ -251,12 +251,26 @@ test("after an early drag, a tap follows its node and a second drag is reported 
   await expect(play.stage.sides).toContainText("1 of 5");
 });
 
-test("early keys replace a waiting dialog, which would block them", async ({ page }) => {
+test("an early dialog opens after the keys that it would block", async ({ page }) => {
   const start = await openEarly(page);
   await new Opening(page).button("Share").click();
   await page.keyboard.type("2k");
   await start();
+  await expect(new ShareDialog(page).output).toBeVisible();
+  await page.keyboard.press("Escape");
   await expect(new PlayPage(page).stage.crashedNodes).toHaveAccessibleName(/^N2/);
+});
+
+test("an early Pause keeps its moment, and the menu that was pressed before it", async ({ page }) => {
+  const [opening, play] = [new Opening(page), new PlayPage(page)];
+  const start = await openEarly(page);
+  await opening.button("More").click();
+  await opening.button("Pause").click();
+  const heldMs = Number(await opening.root.getAttribute("data-now")) / 1000;
+  await start();
+  await expect(play.menu).toBeVisible();
+  await expect(play.playButton).toHaveAccessibleName("Play");
+  await play.expectTime().toBe(Math.floor(heldMs));
 });
 
 test("a menu whose button an early Partition has replaced doesn't open", async ({ page }) => {

@@ -86,14 +86,13 @@ export class EarlyPresses {
     this.#setPresses([...this.#presses, press]);
   }
 
-  /** A menu or a dialog would block the presses after it. */
+  /** As in the simulator, a tap in the picture or a second menu closes the first. */
   #cancelPopups() {
     this.#setPresses(this.#presses.filter(({ opensPopup }) => !opensPopup));
   }
 
   /** A node's menu opens and closes again, because that leaves the node selected. */
-  #closePopups() {
-    this.#cancelPopups();
+  #closeNodeMenu() {
     if (this.#hasNodeMenu) this.#addKey({ key: "Escape", bubbles: true });
     this.#hasNodeMenu = false;
   }
@@ -105,7 +104,8 @@ export class EarlyPresses {
 
   /** As in the simulator, Escape closes a menu, or else cancels Partition, or else clears the selection. */
   #escape() {
-    if (this.#hasNodeMenu || this.#presses.some(({ opensPopup }) => opensPopup)) return this.#closePopups();
+    if (this.#presses.some(({ opensPopup }) => opensPopup)) return this.#cancelPopups();
+    if (this.#hasNodeMenu) return this.#closeNodeMenu();
     if (this.#pickerIndex >= 0) return this.#setPresses(this.#presses.slice(0, this.#pickerIndex));
     if (this.#presses.length === 0) return;
     this.#page.showSelection(-1);
@@ -122,12 +122,13 @@ export class EarlyPresses {
     const button = /** @type {Element} */ (event.target).closest("button, .skip-link");
     if (!button) return;
     event.preventDefault();
-    this.#closePopups();
+    const opensPopup = button.matches(POPUPS);
+    if (opensPopup) this.#cancelPopups();
+    this.#closeNodeMenu();
     if (button.matches(PLAY_BUTTON)) return this.#togglePlayback();
     // A second press would close or reset what the first one opens.
     if (button.matches(`${OPENERS}, ${PICKER}`) && this.#presses.some(({ mark }) => mark === button)) return;
     const repeat = (/** @type {HTMLElement} */ control) => control.click();
-    const opensPopup = button.matches(POPUPS);
     const isPicker = button.matches(PICKER);
     this.#add({ name: nameOf(button), label: labelOf(button), repeat, mark: button, opensPopup, isAwaited: isPicker });
     if (!isPicker) return;
@@ -175,7 +176,6 @@ export class EarlyPresses {
     this.#releasedAt = performance.now();
     this.#stroke = undefined;
     if (!stroke || event.type !== "pointerup") return;
-    this.#cancelPopups();
     const [start] = stroke.events;
     /** @type {Press["repeat"]} */
     const repeat = (control, point) => {
@@ -200,6 +200,7 @@ export class EarlyPresses {
    * @param {Element} [node] A tap selects it. After Partition, a tap ticks or unticks it instead.
    */
   #addTap(press, event, node) {
+    this.#cancelPopups();
     const isPicking = this.#pickerIndex >= 0;
     const index = [...this.#root.querySelectorAll(NODE)].findIndex((it) => it === node);
     if (node) press.nodeIndex = index;
@@ -239,7 +240,6 @@ export class EarlyPresses {
     const field = this.#root.querySelector("input");
     if (event.key === "/" && field?.offsetParent) return field.focus();
     if (event.repeat) return;
-    this.#cancelPopups();
     if (event.key === " ") return this.#togglePlayback();
     const node = Number(event.key) - 1;
     if (this.#root.querySelectorAll(NODE)[node]) this.#page.showSelection(node);

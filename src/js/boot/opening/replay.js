@@ -12,7 +12,7 @@ const NOTICE_MS = 8000;
  * @property {string} [label] What a button said that it does. After an earlier press, it may do something else, such as
  *   Restart instead of Crash.
  * @property {Element} [mark] Shows that the press is waiting.
- * @property {boolean} [opensPopup]
+ * @property {boolean} [opensPopup] It is repeated last, because a menu or a dialog would block other presses.
  * @property {boolean} [isAwaited] It changes what the next press hits, but only once its code has downloaded.
  * @property {Element} [ticks] The node that it has ticked for Partition, until another press unticks it.
  */
@@ -31,7 +31,9 @@ export async function replay(root, app, earlyPresses) {
   const focused = document.activeElement?.closest(CONTROLS);
   const typed = root.querySelector("input");
   const field = typed?.value && find(nameOf(typed));
-  const presses = earlyPresses.map((press) => ({ ...press, control: press.name ? find(press.name) : app }));
+  const presses = earlyPresses
+    .toSorted((first, second) => Number(first.opensPopup ?? false) - Number(second.opensPopup ?? false))
+    .map((press) => ({ ...press, control: press.name ? find(press.name) : app }));
   // The marks stay while the simulator downloads what the presses open.
   const marks = presses.flatMap(({ mark, control }) => (mark?.matches(".press-mark") ? mark : mark && control) ?? []);
   document.body.append(...marks.filter((mark) => root.contains(mark)));
