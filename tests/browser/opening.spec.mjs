@@ -161,6 +161,18 @@ test("an early press stays marked until what it opens has arrived", async ({ pag
   await expect(page.locator(".pressed-early, [data-downloading]")).toHaveCount(0);
 });
 
+test("pressing a waiting button again doesn't close what it opens", async ({ page }) => {
+  const play = new PlayPage(page);
+  const start = await openEarly(page);
+  await new Opening(page).button("Menu").click();
+  const menuCode = await holdDownloads(page, /-menus?\.wasm$/);
+  await start();
+  await play.menuButton.click();
+  await expect(page.locator("html")).toHaveAttribute("data-downloading");
+  menuCode.release();
+  await expect(play.menuItems.first()).toBeVisible();
+});
+
 test("a link with another site's tracking parameters gets the opening", async ({ page }) => {
   const start = await openEarly(page, "./?utm_source=newsletter&ref=blog");
   await expect(new Opening(page).title).toBeVisible();
@@ -271,6 +283,7 @@ test("an early Pause keeps its moment, and the menu that was pressed before it",
   await expect(play.menu).toBeVisible();
   await expect(play.playButton).toHaveAccessibleName("Play");
   await play.expectTime().toBe(Math.floor(heldMs));
+  await expect(play.announcements).not.toContainText("Playing");
 });
 
 test("a menu whose button an early Partition has replaced doesn't open", async ({ page }) => {

@@ -4,7 +4,7 @@
 // builds the same page behind it, and removes the loading status. The opening then passes on what was pressed, and goes.
 import { currentRoute } from "../downloads.js";
 import { hasFailed, loading, showProgress } from "../loading.js";
-import { PLAY_BUTTON, RecordedPage } from "./page.js";
+import { RecordedPage } from "./page.js";
 import { RecordedPicture } from "./picture.js";
 import { EarlyPresses } from "./presses.js";
 import { fetchPage, hasOpening, isStill } from "./recording.js";
@@ -93,10 +93,7 @@ async function play(root, page, picture) {
  */
 async function handOver(root, presses, playFrame) {
   const app = /** @type {HTMLElement} */ (document.querySelector("body > .held"));
-  // While a press holds the picture, the simulator mustn't run ahead of it.
-  const playButton = presses.holdsRun && !isStill ? app.querySelector(PLAY_BUTTON) : null;
-  const togglePlayback = () => playButton instanceof HTMLElement && playButton.click();
-  togglePlayback();
+  presses.pauseIn(app);
   // The timeline's canvas gets its width with its first image, which reaches the screen a little later.
   for (let frame = 0; frame < MAX_CANVAS_FRAMES && app.querySelector("canvas:not([width])"); frame++) await playFrame();
   await playFrame();
@@ -105,6 +102,5 @@ async function handOver(root, presses, playFrame) {
   // A press that has begun must also end in the opening.
   root.className = "waiting";
   while (presses.isInProgress) await nextFrame();
-  togglePlayback();
   await presses.replayIn(app);
 }

@@ -1,11 +1,9 @@
 // Collects what the user does during the opening.
 import { NODE, PLAY_BUTTON } from "./page.js";
-import { labelOf, nameOf, replay } from "./replay.js";
+import { labelOf, nameOf, OPENERS, replay } from "./replay.js";
 
 /** These are used by pointing and dragging. */
 const SURFACES = ".stage, [role=slider]";
-/** These only open something. Any other press is about the moment on screen, so the run waits there. */
-const OPENERS = ".site-header *, [aria-haspopup], [aria-controls]";
 /** These open a menu or a dialog, which a press on any other button would close. */
 const POPUPS = ".site-header button, [aria-haspopup]";
 /** After Partition, a tap ticks a node instead of selecting it. */
@@ -65,6 +63,14 @@ export class EarlyPresses {
   /** Whether a pointer is down, or the list of speeds is open. */
   get isInProgress() {
     return performance.now() < this.#releasedAt + CLICK_DELAY_MS || this.#root.querySelector(":is(select:open)");
+  }
+
+  /** @param {HTMLElement} app Gets a waiting Pause at once, so that it doesn't run ahead of the picture. */
+  pauseIn(app) {
+    const pause = this.#presses.find(({ mark }) => mark?.matches(PLAY_BUTTON));
+    if (!pause || !this.pausesRun) return;
+    pause.repeat(/** @type {HTMLElement} */ (app.querySelector(PLAY_BUTTON)));
+    Object.assign(pause, { repeat() {}, mark: undefined });
   }
 
   /** @param {HTMLElement} app Takes the opening's place. */

@@ -2,6 +2,8 @@
 import { NODE } from "./page.js";
 
 const CONTROLS = "button, a, input, select, [role=slider], .stage";
+/** These only open something. Any other press is about the moment on screen, so the run waits there. */
+export const OPENERS = ".site-header *, [aria-haspopup], [aria-controls]";
 const NOTICE_MS = 8000;
 
 /**
@@ -39,6 +41,7 @@ export async function replay(root, app, earlyPresses) {
   document.body.append(...marks.filter((mark) => root.contains(mark)));
   for (const mark of marks) mark.classList.add("pressed-early");
   root.remove();
+  for (const type of ["pointerdown", "click"]) addEventListener(type, ignoreRetry, { capture: true });
   if (focused) find(nameOf(focused))?.focus();
   if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
   const [done, skipped] = [new Set(), new Set()];
@@ -59,10 +62,17 @@ export async function replay(root, app, earlyPresses) {
   // The second half of a double click asks for nothing new.
   reportSkipped(app, [...skipped.difference(done)].filter(Boolean));
   await downloadsFinished();
+  for (const type of ["pointerdown", "click"]) removeEventListener(type, ignoreRetry, { capture: true });
   for (const mark of marks) {
     if (mark.matches(".press-mark")) mark.remove();
     else mark.classList.remove("pressed-early");
   }
+}
+
+/** @param {Event} event A second press on a waiting button would close what the first one is about to open. */
+function ignoreRetry(event) {
+  const waiting = /** @type {Element} */ (event.target).closest(".pressed-early");
+  if (event.isTrusted && waiting?.matches(OPENERS) && isDownloading()) event.stopImmediatePropagation();
 }
 
 /** @param {Element} node */
@@ -73,8 +83,12 @@ async function restingCenter(node) {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
+function isDownloading() {
+  return document.documentElement.hasAttribute("data-downloading");
+}
+
 async function downloadsFinished() {
-  while (document.documentElement.hasAttribute("data-downloading")) await new Promise(requestAnimationFrame);
+  while (isDownloading()) await new Promise(requestAnimationFrame);
 }
 
 /**
