@@ -50,7 +50,7 @@ fn lock_delay(sim: &dyn Simulation) -> Option<Micros> {
 
 fn choice(sim: &dyn Simulation, failover: &Failover, node: ProcessId) -> Option<Choice> {
     let state = sim.replication();
-    // An expiry would have replaced the leader's own step-down as the detection.
+    // The leader's step-down remains the detection only if no other process has found the lease expired.
     let holds_lease = failover
         .detection
         .is_some_and(|it| it.process == node && matches!(it.means, Means::OwnLease | Means::SteppedDown(_)));
