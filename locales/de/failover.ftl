@@ -197,7 +197,6 @@ failover-others-timed-out =
        *[other] begannen nach einem Timeout eigene Wahlen
     }.
 failover-means-shortest = Sein zufälliger Timeout war der kürzeste.
-failover-means-premature = Der Timeout wäre auch ohne den Fehler abgelaufen, denn der letzte Heartbeat von { $leader } war noch unterwegs.
 failover-timeout-length =
     { $service ->
         [lock] Die Lease
@@ -362,10 +361,10 @@ failover-obstacle-no-valid-quorum =
     } die Stimmberechtigten, die seine Mitgliedschaft verlangt
 failover-obstacle-service-down =
     { $members ->
-        [1] { $service } { $past ->
-            [true] war
-           *[false] ist
-        } ausgefallen, was jede Übernahme verhindert
+        [1] jede Übernahme { $past ->
+            [true] musste warten, bis { $service } wieder lief
+           *[false] muss warten, bis { $service } wieder läuft
+        }
        *[other] { $service } { $past ->
             [true] hatte
            *[false] hat

@@ -197,7 +197,6 @@ failover-others-timed-out =
        *[other] their own elections
     }.
 failover-means-shortest = Its random timeout was the shortest.
-failover-means-premature = It would have timed out even without the fault, because { $leader }'s last heartbeat was still on its way.
 failover-timeout-length =
     The { $service ->
         [lock] lease
@@ -362,10 +361,10 @@ failover-obstacle-no-valid-quorum =
     } the voters that its membership requires
 failover-obstacle-service-down =
     { $members ->
-        [1] { $service } { $past ->
-            [true] was
-           *[false] is
-        } down, and every takeover needs it
+        [1] every takeover { $past ->
+            [true] had
+           *[false] has
+        } to wait for { $service } to run again
        *[other] { $service } { $past ->
             [true] had
            *[false] has

@@ -192,6 +192,9 @@ fn advance(stalls: &mut Vec<Arc<WriteStall>>, sim: &dyn Simulation, failover: &F
         Arc::make_mut(stall).end = Some(end);
     } else if now != stall.lack && now.leader == Some(stall.leader) && is_lack_of_leader(now) {
         Arc::make_mut(stall).update(sim, now);
+    } else if let (CommitRule::Handover(successor), Some(_)) = (now.rule, sim.current_action()) {
+        let faults = absence::behind_absence(sim, stall.leader, successor);
+        Arc::make_mut(stall).faults.merge(&faults);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::earlier::failover_result;
 use super::{Teller, Told, waiting_row};
-use crate::failover::{Row, RowKind, alarming_row, result_row, service_name, was_leader};
+use crate::failover::{Row, RowKind, cost_row, result_row, service_name, was_leader};
 use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
@@ -56,11 +56,11 @@ impl Teller<'_> {
             }
             (None, _) => (String::new(), None),
         };
-        let harm = failover.and_then(|failover| alarming_row(self.words, self.sim, failover));
+        let cost = failover.and_then(|failover| cost_row(self.words, self.sim, failover));
         Told {
             title: None,
             result: result + ".",
-            rows: [self.action_row(context.unwrap_or_default())].into_iter().chain(row).chain(harm).collect(),
+            rows: [self.action_row(context.unwrap_or_default())].into_iter().chain(row).chain(cost).collect(),
         }
     }
 

@@ -59,8 +59,9 @@ impl Teller<'_> {
 
     /// Where the highest ID wins, the nodes that began an election unprompted. They decide how many messages it takes.
     fn starters(&self, detection: Detection) -> NodeSet {
-        let Failover { win, .. } = self.failover;
-        let is_during = |mark: Mark| mark >= detection.mark && win.as_ref().is_none_or(|win| mark < win.mark);
+        let Failover { win, since, .. } = self.failover;
+        let is_during =
+            |mark: Mark| mark >= detection.mark.min(*since) && win.as_ref().is_none_or(|win| mark < win.mark);
         let is_alike = |it: &Detection| discriminant(&it.means) == discriminant(&detection.means) && is_during(it.mark);
         let suspicions = self.sim.journal().reactions().filter(|_| self.sim.elects_highest_id());
         suspicions.filter_map(|it| it.suspicion).filter(is_alike).map(|it| it.process).collect()
@@ -68,7 +69,7 @@ impl Teller<'_> {
 
     fn describe_other_starters(&self, detection: Detection, starters: NodeSet) -> Option<String> {
         let others = starters - detection.process.into();
-        let is_told = matches!(detection.means, Means::Timeout(_)) && !others.is_empty();
+        let is_told = matches!(detection.means, Means::Timeout(_) | Means::Leaderless(_)) && !others.is_empty();
         is_told.then(|| t!("failover-others-timed-out", nodes = format_node_set(others), count = others.len()))
     }
 
@@ -118,7 +119,6 @@ impl Teller<'_> {
         let leader = self.old_leader();
         let service = self.service;
         match detection.means {
-            _ if self.failover.countdown.was_premature => t!("failover-means-premature", leader),
             _ if self.failover.countdown.was_shortest => t!("failover-means-shortest").into(),
             Means::Leaderless(_) => t!("failover-means-first-timeout").into(),
             Means::Timeout(_) if let Some(own) = self.words.find("failover.timeout") => own.into(),

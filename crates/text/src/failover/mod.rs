@@ -197,9 +197,9 @@ pub(crate) fn result_row(words: &Words, sim: &dyn Simulation, failover: &Failove
     teller.win().or_else(|| teller.missing()).or_else(|| teller.progress())
 }
 
-/// The cost of a failover, if it includes a split brain or lost data.
-pub(crate) fn alarming_row(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
-    Teller { words, sim, failover, service: service_kind(sim) }.cost_rows().into_iter().find(|row| row.is_alarming)
+/// The gravest cost of a failover, once it is known.
+pub(crate) fn cost_row(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
+    Teller { words, sim, failover, service: service_kind(sim) }.cost_rows().into_iter().next()
 }
 
 /// The catalogs' selector for what keeps track of the leader.

@@ -28,10 +28,11 @@ pub fn describe_phase(sim: &dyn Simulation, failover: &Failover, phase: Phase) -
 pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) -> String {
     let has_timeout = match failover.detection {
         Some(detection) => detection.means.timeout().is_some(),
-        None => {
-            failover.win.is_none()
-                && !matches!(failover.cause.problem, Problem::Startup | Problem::Rival(_) | Problem::Handover)
-        }
+        None => match failover.cause.problem {
+            Problem::Startup | Problem::Rival(_) | Problem::Handover => false,
+            Problem::Crashed if sim.notices_crashes() && !sim.has_service() => false,
+            _ => failover.win.is_none(),
+        },
     };
     let phase = match kind {
         PhaseKind::Detection if failover.is_reunion() => "rivalry",

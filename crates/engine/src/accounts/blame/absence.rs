@@ -24,7 +24,7 @@ fn is_setting_change(sim: &dyn Simulation) -> bool {
 }
 
 /// The first kind of fault that explains it, starting with the most direct.
-fn behind_absence(sim: &dyn Simulation, leader: ProcessId, node: ProcessId) -> Faults {
+pub fn behind_absence(sim: &dyn Simulation, leader: ProcessId, node: ProcessId) -> Faults {
     let now = sim.now();
     let losses = |peer| {
         Faults::of([(peer, node), (node, peer)].iter().flat_map(|&(a, b)| sim.kernel().cause_of_total_loss(a, b)))

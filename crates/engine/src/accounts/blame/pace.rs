@@ -133,16 +133,3 @@ pub fn has_shortest_random_timeout(sim: &dyn Simulation, detection: Detection) -
         && !rivals.is_empty()
         && rivals.nodes().all(is_longer)
 }
-
-/// Whether a node has just timed out on a leader that is already lost, although that one's last heartbeat would have arrived.
-pub fn is_premature(sim: &dyn Simulation, failover: &Failover, detection: Detection) -> bool {
-    let is_awaited = |MessageRef { from, to, kind, .. }| {
-        (Some(from), to) == (failover.previous, detection.process)
-            && has_purpose(sim, kind, Purpose::Heartbeat)
-            && !sim.network().is_cut(from, to)
-    };
-    matches!(detection.means, Means::Timeout(_))
-        && detection.mark == Mark::now(sim)
-        && failover.began < detection.mark
-        && sim.messages_in_flight().any(|flight| is_awaited(flight.message))
-}

@@ -78,8 +78,6 @@ pub struct Countdown {
     pub deadline_skewed_by: Faults,
     /// Whether the node that noticed had drawn a shorter random timeout than every other follower.
     pub was_shortest: bool,
-    /// Whether it timed out while a heartbeat was still on its way to it.
-    pub was_premature: bool,
 }
 
 impl Failover {

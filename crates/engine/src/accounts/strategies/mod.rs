@@ -164,7 +164,6 @@ impl<S: Strategy> FailoverReader<S> {
         if let Some(detection) = failover.detection.filter(|&it| is_new || Some(it) != known || adds_order(it)) {
             failover.hastened_by = pace::early_detection(now, failover, detection).unwrap_or_default();
             failover.countdown.skewed_by = pace::timeout_drift(sim, detection);
-            failover.countdown.was_premature = pace::is_premature(sim, failover, detection);
             failover.countdown.was_shortest = rules.counts_votes && pace::has_shortest_random_timeout(sim, detection);
         }
         if is_new || !now.is_routine() {

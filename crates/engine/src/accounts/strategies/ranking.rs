@@ -2,7 +2,7 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::{self, explain_suspicion, separating, tenure_start};
+use crate::accounts::blame::{self, Wait, explain_suspicion, separating, tenure_start};
 use crate::accounts::failover::{Attempt, Failover, Obstacle, OtherWinner, Problem, Silence, Win};
 use crate::sim::journal::{Detection, Means, Reaction};
 use crate::sim::{ProcessId, Role, Simulation};
@@ -24,6 +24,14 @@ impl Strategy for Ranking {
         let sim = now.sim;
         if let Some(leader) = self.newly_troubled(now) {
             return Some(Failover::new(sim, Some(leader), Self::failure(now, leader)?, None));
+        }
+        // A timer that has run since the fault can still expire after the repair.
+        if let Some(late) = now.detection.filter(|_| last.detection.is_none() && last.is_recovery())
+            && let Some(blame) = (now.rules.explain_timeout)(Wait::before(sim, late), last.winner()?)
+            && blame.faults.intersects(&last.cause.faults)
+        {
+            Arc::make_mut(last).reopen(sim, Some(late));
+            return None;
         }
         let mut leaders = self.leaders.iter().map(|it| it.0);
         let stepped_down = leaders.clone().find(|&it| !sim.node(it).is_leader());

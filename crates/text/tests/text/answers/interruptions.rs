@@ -4,7 +4,6 @@ use super::helpers::{assert_story, earlier, story};
 use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
 use conclave_engine::sim::{MILLISECOND, SECOND};
 use conclave_text::answers::earlier_accounts;
-use conclave_text::failover::tell;
 use conclave_text::{Topic, describe_event};
 
 #[test]
@@ -126,20 +125,6 @@ fn a_restarted_holder_takes_its_own_lease_without_a_race() {
 }
 
 #[test]
-fn a_timeout_that_precedes_the_last_heartbeat_is_not_credited_to_the_fault() {
-    let slow_link = "at: 2s, link: {from: 1, to: 2, latency: 400ms}";
-    let first_timeout = |script: &str| {
-        let player = play("raft, first_leader: N1", script, 3);
-        (player.sim().accounts().failovers()[1].detection.unwrap().mark.at, player)
-    };
-    let (at, _) = first_timeout(slow_link);
-    let (same, player) = first_timeout(&format!("{slow_link}; at: {}us, pause: N1", at - MILLISECOND));
-    let account = tell(&words(&player), player.sim(), &player.sim().accounts().failovers()[1]);
-    assert_eq!(same, at);
-    assert!(full_text(&account).contains("It would have timed out even without the fault"), "{account:?}");
-}
-
-#[test]
 fn a_resumed_follower_reads_its_whole_inbox_before_it_counts_as_rejoined() {
     let player = play("zab", "at: 3s, pause: N1; at: 9s, resume: N1, order: inbox_first", 10);
     assert_story(&player, &["N1 rejoined", "N1 found the leader after"]);
@@ -198,4 +183,36 @@ fn a_zookeeper_client_that_never_learned_of_its_turn_was_only_next_in_line() {
 fn a_holder_that_stepped_down_takes_its_own_lease_without_a_race() {
     let player = play("lease, seed: 8", "at: 5009ms, isolate: N4; at: 7232ms, heal: true", 9);
     assert_story(&player, &["N4 came back and won again", "The lease still named it"]);
+}
+
+#[test]
+fn a_fault_during_a_failover_does_not_hide_its_cost() {
+    let player = play("raft, first_leader: N1", "at: 2s, pause: N1; at: 2010ms, crash: N2", 4);
+    assert_story(&player, &["crashed N2", "won term", "No new write could commit for", "N1 is paused"]);
+}
+
+#[test]
+fn timeouts_just_after_a_heal_belong_to_its_failover() {
+    let player = play("bully, seed: 7", "at: 5010ms, isolate: N5; at: 5308ms, heal: true", 9);
+    assert_story(&player, &["noticed after 315 ms", "N5 kept the leadership", "The election took 27 messages"]);
+}
+
+#[test]
+fn a_ring_names_the_nodes_that_timed_out_before_the_deciding_one() {
+    let player = play("ring, seed: 23", "at: 5274ms, isolate: N5; at: 6613ms, heal: true", 14);
+    assert_story(&player, &["N3 timed out", "N1 and N2 timed out too"]);
+}
+
+#[test]
+fn the_crash_of_a_successor_is_why_its_handover_failed() {
+    let cluster = "raft, first_leader: N1, settings: {preset: etcd}";
+    let player = play(cluster, "at: 4s, transfer: N2; at: 4005ms, crash: N2", 6);
+    assert_story(&player, &["transfer leadership to N2 and crashed N2", "N1 gave up the handover"]);
+}
+
+#[test]
+fn a_crash_that_closes_connections_is_not_said_to_await_a_timeout() {
+    let mut player = play("zab", "at: 3s, crash: leader", 3);
+    player.advance(2 * MILLISECOND);
+    assert_story(&player, &["crashed leader N5", "Not noticed yet"]);
 }

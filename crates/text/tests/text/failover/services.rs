@@ -50,7 +50,7 @@ fn no_successor_is_promised_while_the_service_is_down() {
     for cluster in ["lease", "kafka"] {
         assert_tells(
             &play(cluster, "at: 5s, crash: S1; at: 6s, crash: leader", 15),
-            &["No node can take over for now.", "is down, and every takeover needs it"],
+            &["No node can take over for now.", "very takeover has to wait for the"],
         );
     }
 }

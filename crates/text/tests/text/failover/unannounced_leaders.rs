@@ -51,7 +51,7 @@ fn a_node_that_never_hears_of_the_new_leader_names_the_link_to_that_leader() {
 #[test]
 fn a_timer_from_the_previous_election_is_no_failed_attempt() {
     let player = play("bully, seed: 11", "at: 30ms, isolate: 5", 1);
-    assert_tells(&player, &["N3 timed out", "no leader.\nN4 won"]);
+    assert_tells(&player, &["N3 timed out", "its own election.\nN4 won"]);
 }
 
 #[test]
