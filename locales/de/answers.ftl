@@ -21,8 +21,7 @@ answer-refused-result = Das wurde abgelehnt.
 ## Frühere Berichte in je einer Zeile
 
 answer-earlier = Frühere Aktionen
-answer-before-that = Davor: { $action } { $result }
-answer-meanwhile = Währenddessen: { $action }
+answer-overlapping = Außerdem: { $action } { $result }
 answer-show-all = Alle { $count }
 answer-show-fewer = Weniger anzeigen
 answer-omitted = Die { $count } davor stehen in der Zeitleiste.

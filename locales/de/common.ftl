@@ -35,7 +35,7 @@ tenure-leader-in-term = { $leader } ist Leader in { $term }
 
 ## Headlines
 
-common-headline-waits = Der Timeout von { $node } läuft als erster ab, in { $span }.
+common-headline-waits = Der Timeout von { $node } läuft als erster ab.
 common-headline-runs = { $node } startet in { $span } eine Wahl, falls keine Nachricht seinen Timer zurücksetzt.
 common-headline-before = Jeder Knoten startet mit einem Election-Timer. Der Knoten, dessen Timer zuerst abläuft, fordert Stimmen an.
 

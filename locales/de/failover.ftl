@@ -77,7 +77,6 @@ failover-origin-last =
 failover-outcome = { $node } übernahm { $after }
 failover-outcome-first = { $node } wurde { $after } der erste Leader
 failover-outcome-again = { $node } führt { $after } wieder
-failover-outcome-recovered = { $node } ist { $after } zurück
 failover-outcome-revoked = { $node } beanspruchte die Führung zu spät
 failover-outcome-reunited = { $node } setzte sich { $after } durch
 
@@ -189,6 +188,7 @@ failover-timed-out-earlier = Timeout bei { $node } schon bei { $time } ms
 failover-reacted = { $node } reagierte zuerst
 failover-continued = { $node } setzte die vorige Wahl fort
 failover-acted = { $node } wartete auf keinen Timeout
+failover-reached-service = { $node } erreichte den Dienst { $after }
 failover-ordered = { $node } machte den Anfang
 failover-ordered-together = { $count } Knoten begannen gleichzeitig
 failover-others-timed-out =
@@ -214,7 +214,7 @@ failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neue
 failover-means-yielded = Er erfuhr, dass auch { $rival } die Führung beansprucht.
 failover-means-challenged = Er erfuhr, dass { $rival } mit niedrigerer ID führt, und startete eine Wahl.
 failover-means-started = Er beginnt gleich nach dem Start eine Wahl.
-failover-means-ordered = Er wurde angewiesen, sofort zu handeln.
+failover-means-ordered = Dafür musste kein Timeout ablaufen.
 failover-means-stepped-down = Er trat zurück: { $reason }.
 failover-means-expired =
     { $service ->
@@ -659,7 +659,7 @@ failover-phase =
         [blocked] Übernahme blockiert
         [failed_attempt] Fehlversuch
         [retries] Fehlversuche und Wartezeit
-        [retry] Erneutes Warten
+        [retry] Warten auf eine Wahl
         [notification] Watch-Nachricht
         [unanswered] Warten auf { $nodes }
         [status] Keine Statusantwort von { $nodes }

@@ -221,8 +221,8 @@ writes-margin-new-leader = { $leader } hat seine Follower noch nicht erreicht
 writes-margin-group = höchstens { $has } von { $total } Stimmberechtigten erreichen einander, eine Mehrheit sind { $needs }
 writes-margin-majority =
     { $past ->
-        [true] { $leader } erreichte { $has } von { $total } Stimmberechtigten und brauchte { $needs }
-       *[false] { $leader } erreicht { $has } von { $total } Stimmberechtigten und braucht { $needs }
+        [true] { $leader } hatte { $has } von { $total } Stimmberechtigten und brauchte { $needs }
+       *[false] { $leader } hat { $has } von { $total } Stimmberechtigten und braucht { $needs }
     }
 writes-margin-handover =
     { $past ->

@@ -23,8 +23,7 @@ answer-refused-result = It was refused.
 ## Earlier accounts, in one line each
 
 answer-earlier = Earlier actions
-answer-before-that = Before that: { $action } { $result }
-answer-meanwhile = Meanwhile: { $action }
+answer-overlapping = Also: { $action } { $result }
 answer-show-all = All { $count }
 answer-show-fewer = Show fewer
 answer-omitted = The timeline shows the { $count } before these.
@@ -240,7 +239,7 @@ answer-learned =
         [one] It
        *[other] They
     } { $service ->
-        [queue] stood in the queue behind { $leader }.
+        [queue] waited in the queue, where { $leader } was first.
         [lock] read that { $leader } held the lease.
         [database] read that { $leader } held the leader key.
        *[other] learned that { $leader } was leading{ $in_term }.

@@ -35,7 +35,7 @@ tenure-leader-in-term = { $leader } is the leader in { $term }
 
 ## Headlines
 
-common-headline-waits = { $node } will time out first, in { $span }.
+common-headline-waits = { $node } will time out first.
 common-headline-runs = { $node } will start an election in { $span } unless a message resets its timer.
 common-headline-before = Every node starts with an election timer. The first node to time out requests votes.
 

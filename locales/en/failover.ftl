@@ -77,7 +77,6 @@ failover-origin-last =
 failover-outcome = { $node } took over { $after }
 failover-outcome-first = { $node } became the first leader { $after }
 failover-outcome-again = { $node } leads again { $after }
-failover-outcome-recovered = { $node } recovered { $after }
 failover-outcome-revoked = { $node } claimed the leadership too late
 failover-outcome-reunited = { $node } prevailed { $after }
 
@@ -189,6 +188,7 @@ failover-timed-out-earlier = { $node } had already timed out at { $time } ms
 failover-reacted = { $node } reacted first
 failover-continued = { $node } continued the previous election
 failover-acted = { $node } didn't wait for a timeout
+failover-reached-service = { $node } reached the service { $after }
 failover-ordered = { $node } went first
 failover-ordered-together = { $count } nodes started together
 failover-others-timed-out =
@@ -214,7 +214,7 @@ failover-means-message = A message from { $peer } made it look for a new leader.
 failover-means-yielded = It heard { $rival } claim the leadership too.
 failover-means-challenged = It heard that { $rival } leads with a lower ID, and started an election.
 failover-means-started = It begins an election as soon as it starts.
-failover-means-ordered = It was told to act at once.
+failover-means-ordered = No timeout had to run out first.
 failover-means-stepped-down = It stepped down: { $reason }.
 failover-means-expired =
     { $service ->
@@ -659,7 +659,7 @@ failover-phase =
         [failsafe] Waiting out the failsafe check
         [failed_attempt] Failed attempt
         [retries] Failed attempts and waits
-        [retry] Waiting to retry
+        [retry] Waiting for an election
         [notification] Watch notification
         [unanswered] Waiting for { $nodes }
         [status] No status from { $nodes }

@@ -227,8 +227,8 @@ writes-margin-new-leader = { $leader } has yet to reach its followers
 writes-margin-group = at most { $has } of { $total } voters can reach each other, and a majority is { $needs }
 writes-margin-majority =
     { $past ->
-        [true] { $leader } reached { $has } of { $total } voters and needed { $needs }
-       *[false] { $leader } reaches { $has } of { $total } voters and needs { $needs }
+        [true] { $leader } had { $has } of { $total } voters and needed { $needs }
+       *[false] { $leader } has { $has } of { $total } voters and needs { $needs }
     }
 writes-margin-handover =
     { $past ->

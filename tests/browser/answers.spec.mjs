@@ -48,7 +48,7 @@ test("a phone's card names a failover that goes on behind the latest action", as
   await expect(play.answerRows.first()).toContainText("You sent x=1 to N2");
   await expect(overlappingAction).toBeHidden();
   await showOn(page, "phone");
-  await expect(overlappingAction).toHaveText(/^Before that: You crashed leader N1/);
+  await expect(overlappingAction).toHaveText(/^Also: You crashed leader N1/);
   await expect(overlappingAction).toBeInViewport({ ratio: 1 });
 });
 

@@ -168,8 +168,8 @@ fn a_leader_that_stays_has_no_failover_and_each_change_of_margin_has_a_line() {
     );
     let parts = [
         "Stall 1, 6,000 to 10,0",
-        "2,000 ms  Writes can commit: N1 reaches 4 of 5 voters and needs 3.",
-        "4,000 ms  Writes can commit: N1 reaches 3 of 5 voters and needs 3.",
+        "2,000 ms  Writes can commit: N1 has 4 of 5 voters and needs 3.",
+        "4,000 ms  Writes can commit: N1 has 3 of 5 voters and needs 3.",
         "6,000 ms  Writes are blocked",
     ];
     assert_in_order(&report, &parts);
@@ -195,7 +195,7 @@ fn a_slow_disk_that_every_commit_needs_is_named_until_its_backlog_is_written() {
         {at: 5s, crash: 1}, {at: 6s, slow_disk: 3, time: [3s, 4s]}, {at: 10s, crash: 2}, {at: 18s, slow_disk: 3}]}",
     );
     let slow = "10,000 ms  Writes can commit, but are held up by a degraded disk or link at N3.";
-    assert_in_order(&report, &["5,000 ms  Writes can commit: N5 reaches 4", slow, "Writes can commit: N5 reaches 3"]);
+    assert_in_order(&report, &["5,000 ms  Writes can commit: N5 has 4", slow, "Writes can commit: N5 has 3"]);
     assert_eq!(report.matches(" ms  Writes").count(), 3, "{report}");
     assert!(!report.contains("18,000 ms  Writes") && !report.contains("find the leader"), "{report}");
 }

@@ -5,7 +5,7 @@ use crate::t;
 use conclave_engine::sim::facts::{Missing, Writability};
 use conclave_engine::sim::{CommitRule, Simulation};
 
-/// Such as "Writes can commit: N1 reaches 4 of 5 voters and needs 3.", with the default names of the nodes. `None` unless
+/// Such as "Writes can commit: N1 has 4 of 5 voters and needs 3.", with the default names of the nodes. `None` unless
 /// the nodes replicate writes.
 pub fn describe_writability(sim: &dyn Simulation) -> Option<String> {
     let now = sim.facts().writability()?;

@@ -27,11 +27,10 @@ pub struct FoldedAccount {
 impl FoldedAccount {
     /// One line, for a view that has room only for the account which began at `shown`. `None` if this one was over by then.
     pub fn describe_overlap(&self, shown: Mark) -> Option<String> {
-        if self.began > shown {
-            return Some(t!("answer-meanwhile", action = &self.action));
-        }
-        let overlaps = self.is_live || self.rows.iter().any(|row| row.mark.is_none_or(|mark| mark.at >= shown.at));
-        overlaps.then(|| t!("answer-before-that", action = &self.action, result = &self.result))
+        let overlaps = self.is_live
+            || self.began > shown
+            || self.rows.iter().any(|row| row.mark.is_none_or(|mark| mark.at >= shown.at));
+        overlaps.then(|| t!("answer-overlapping", action = &self.action, result = &self.result))
     }
 }
 

@@ -58,7 +58,7 @@ impl Teller<'_> {
         };
         let cost = failover.and_then(|failover| cost_row(self.words, self.sim, failover));
         Told {
-            title: None,
+            title: failover.and_then(Failover::winner).map(|_| result.clone()),
             result: result + ".",
             rows: [self.action_row(context.unwrap_or_default())].into_iter().chain(row).chain(cost).collect(),
         }

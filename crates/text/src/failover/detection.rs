@@ -18,6 +18,7 @@ impl Teller<'_> {
             Means::Ordered if starters.len() > 1 => t!("failover-ordered-together", count = starters.len()),
             Means::AlreadyElecting => t!("failover-continued", node),
             Means::Ordered => t!("failover-ordered", node),
+            Means::OwnLease => t!("failover-reached-service", node, after = self.after(detection.mark)),
             Means::Started | Means::Rebalance => t!("failover-acted", node),
             Means::Rival(_) => t!("failover-gave-way", node, after = self.after(detection.mark)),
             Means::SteppedDown(_) if self.failover.is_reunion() => {
@@ -57,14 +58,19 @@ impl Teller<'_> {
         ))
     }
 
-    /// Where the highest ID wins, the nodes that began an election unprompted. They decide how many messages it takes.
+    /// The nodes that were told to begin an election. Where the highest ID wins, timeouts count too, because they decide
+    /// how many messages it takes.
     fn starters(&self, detection: Detection) -> NodeSet {
         let Failover { win, since, .. } = self.failover;
         let is_during =
-            |mark: Mark| mark >= detection.mark.min(*since) && win.as_ref().is_none_or(|win| mark < win.mark);
+            |mark: Mark| mark.at >= detection.mark.at.min(since.at) && win.as_ref().is_none_or(|win| mark < win.mark);
         let is_alike = |it: &Detection| discriminant(&it.means) == discriminant(&detection.means) && is_during(it.mark);
-        let suspicions = self.sim.journal().reactions().filter(|_| self.sim.elects_highest_id());
-        suspicions.filter_map(|it| it.suspicion).filter(is_alike).map(|it| it.process).collect()
+        let is_counted = |it: &Detection| match it.means {
+            Means::Ordered => it.mark.at == detection.mark.at,
+            _ => self.sim.elects_highest_id(),
+        };
+        let suspicions = self.sim.journal().reactions().filter_map(|it| it.suspicion);
+        suspicions.filter(is_alike).filter(is_counted).map(|it| it.process).collect()
     }
 
     fn describe_other_starters(&self, detection: Detection, starters: NodeSet) -> Option<String> {

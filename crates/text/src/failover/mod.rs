@@ -236,9 +236,7 @@ impl Teller<'_> {
         Some(match self.failover.previous {
             None => t!("failover-outcome-first", node, after),
             _ if win.choice == Choice::Revoked => t!("failover-outcome-revoked", node),
-            _ if self.failover.was_averted_by_failsafe() => t!("failover-kept", node),
-            Some(previous) if self.failover.is_recovery() && previous != node => t!("failover-kept", node),
-            _ if self.failover.is_recovery() => t!("failover-outcome-recovered", node, after),
+            _ if self.failover.is_recovery() => t!("failover-kept", node),
             _ if self.failover.is_reunion() && has_held_out && win.was_leading => {
                 t!("failover-outcome-reunited", node, after)
             }

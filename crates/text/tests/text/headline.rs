@@ -42,7 +42,7 @@ fn initial_headline_names_the_first_node_to_time_out() {
     let sim = raft(5);
     let actual = raft_headline(sim.as_ref());
     assert_eq!(actual.title, "Five nodes, no leader yet");
-    assert!(actual.details.contains("will time out first, in "), "{}", actual.details);
+    assert!(actual.details.contains("will time out first."), "{}", actual.details);
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn leader_without_a_quorum_is_reported() {
     }
     let actual = raft_headline(sim.as_ref());
     assert_eq!(actual.title, format!("Leader {leader} can't commit"));
-    assert!(actual.details.contains("reaches 2 of 5 voters and needs 3"), "{}", actual.details);
+    assert!(actual.details.contains("has 2 of 5 voters and needs 3"), "{}", actual.details);
     sim.inject(Initiator::User, &Fault::Crash(Target::Process(leader)));
     sim.run_until(sim.now() + 2 * SECOND);
     let last = raft_headline(sim.as_ref());
@@ -371,10 +371,10 @@ fn the_status_of_writes_appears_only_when_it_is_news() {
     sim.inject(Initiator::User, &Fault::Crash(Target::Leader));
     assert!(status_after(sim.as_mut(), 0).starts_with("Writes are blocked"));
     wait_for_leader(sim.as_mut());
-    assert!(status_after(sim.as_mut(), 0).ends_with("reaches 4 of 5 voters and needs 3."), "just resumed");
+    assert!(status_after(sim.as_mut(), 0).ends_with("has 4 of 5 voters and needs 3."), "just resumed");
     assert_eq!(status_after(sim.as_mut(), 2 * SECOND), "");
     sim.inject(Initiator::User, &Fault::Crash(Target::Follower));
-    assert!(status_after(sim.as_mut(), 5 * SECOND).ends_with("reaches 3 of 5 voters and needs 3."), "no margin");
+    assert!(status_after(sim.as_mut(), 5 * SECOND).ends_with("has 3 of 5 voters and needs 3."), "no margin");
 }
 
 #[test]

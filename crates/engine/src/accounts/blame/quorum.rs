@@ -16,7 +16,8 @@ pub fn deposed(now: Moment, leader: ProcessId, first: Option<&Reaction>) -> (Cau
     let suspicion = first.and_then(|it| it.suspicion);
     if let Some(order) = now.order.filter(|_| suspicion.is_none_or(|it| follows_order(sim, leader, it))) {
         let as_ordered = |it: Detection| {
-            if sim.node(it.process).role() == Role::Follower { it } else { Detection { means: Means::Ordered, ..it } }
+            let node = sim.node(it.process);
+            if node.is_up() && node.role() == Role::Follower { it } else { Detection { means: Means::Ordered, ..it } }
         };
         let detection = suspicion.map(as_ordered).filter(|it| it.means != Means::SteppedDown(StepDownCause::Ordered));
         return (order.clone(), detection);

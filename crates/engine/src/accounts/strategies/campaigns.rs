@@ -109,9 +109,7 @@ impl Failover {
             return;
         }
         for attempt in self.attempts.iter_mut().filter(|it| it.term == term && candidates.contains(it.node)) {
-            if matches!(attempt.defeat, Some((_, Defeat::Outvoted))) {
-                attempt.defeat = Some((Mark::now(sim), Defeat::SplitVote(candidates)));
-            }
+            attempt.defeat = Some((Mark::now(sim), Defeat::SplitVote(candidates)));
         }
     }
 

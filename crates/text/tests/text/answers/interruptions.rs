@@ -216,3 +216,25 @@ fn a_crash_that_closes_connections_is_not_said_to_await_a_timeout() {
     player.advance(2 * MILLISECOND);
     assert_story(&player, &["crashed leader N5", "Not noticed yet"]);
 }
+
+#[test]
+fn a_stale_write_does_not_hide_the_split_vote_that_decided() {
+    let timeouts = [2, 3, 4, 5].map(|node| format!("at: 2s, timeout_now: {node}")).join("; ");
+    let player = play("raft, first_leader: N1", &format!("{timeouts}; at: 2001ms, request: x=1, to: 1"), 4);
+    let rows = latest(&player).rows;
+    assert_eq!(rows[1].title, "4 nodes started together");
+    assert!(rows[2].text.starts_with("N2, N3, N4 and N5 split the vote"), "{rows:?}");
+}
+
+#[test]
+fn a_successor_that_crashed_had_been_told_to_campaign() {
+    let cluster = "raft, first_leader: N1, settings: {preset: etcd}";
+    let player = play(cluster, "at: 4s, transfer: N2; at: 4020ms, crash: N2", 6);
+    assert_story(&player, &["N2 went first", "crashed N2, so N2 couldn't finish"]);
+}
+
+#[test]
+fn a_fault_beside_a_paused_leader_is_titled_by_the_takeover() {
+    let player = play("lease, first_leader: N1", "at: 2s, pause: N1; at: 2050ms, crash: N3", 9);
+    assert!(story(&player).lines().next().unwrap().ends_with(" took over"), "{}", story(&player));
+}

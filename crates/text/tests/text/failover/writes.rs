@@ -21,8 +21,8 @@ fn status(cluster: &str, script: &str, seconds: u64) -> Option<String> {
 fn the_margin_follows_each_algorithms_own_rule() {
     let crashes = "at: 1s, crash: 2; at: 1s, crash: 3; at: 1s, crash: 4";
     let cases = [
-        ("raft, first_leader: 1", "at: 1s, crash: 3", 2, "can commit: N1 reaches 4 of 5 voters and needs 3."),
-        ("paxos, first_leader: 1", crashes, 2, "are blocked: N1 reaches 2 of 5 voters and needs 3."),
+        ("raft, first_leader: 1", "at: 1s, crash: 3", 2, "can commit: N1 has 4 of 5 voters and needs 3."),
+        ("paxos, first_leader: 1", crashes, 2, "are blocked: N1 has 2 of 5 voters and needs 3."),
         ("zab", crashes, 60, "are blocked: at most 2 of 5 voters can reach each other, and a majority is 3."),
         (KAFKA, "", 5, "can commit: each write needs all 3 in-sync replicas, and the minimum is 2."),
         (
@@ -55,7 +55,7 @@ fn a_leader_that_outlives_the_loss_of_its_majority_had_a_stall() {
     for algorithm in ["raft", "paxos"] {
         let cluster = format!("{algorithm}, nodes: 3, first_leader: 1");
         let script = "at: 2s, crash: 2; at: 4s, crash: 3; at: 10s, restart: 2";
-        assert_stall(&play(&cluster, script, 5), &["crashed N2 and N3", "N1 reaches 1 of 3 voters and needs 2"]);
+        assert_stall(&play(&cluster, script, 5), &["crashed N2 and N3", "N1 has 1 of 3 voters and needs 2"]);
         let ended = play(&cluster, script, 12);
         assert_stall(&ended, &["That left the leader, N1, unable", "N1 reached N2 again. The scenario restarted N2."]);
         assert_eq!(ended.sim().accounts().current_failover(), None);
