@@ -173,6 +173,17 @@ test("pressing a waiting button again doesn't close what it opens", async ({ pag
   await expect(play.menuItems.first()).toBeVisible();
 });
 
+test("an early action is still there after an early visit to another page", async ({ page }) => {
+  const opening = new Opening(page);
+  const start = await openEarly(page);
+  await opening.button("Crash N1").click();
+  await opening.root.getByRole("link", { name: "Learn" }).click();
+  await start();
+  await expect(page.getByRole("main")).toContainText("Short lessons");
+  await page.goBack();
+  await expect(new PlayPage(page).stage.crashedNodes).toHaveAccessibleName(/^N1/);
+});
+
 test("a link with another site's tracking parameters gets the opening", async ({ page }) => {
   const start = await openEarly(page, "./?utm_source=newsletter&ref=blog");
   await expect(new Opening(page).title).toBeVisible();
@@ -228,6 +239,18 @@ test("early typing and the focus carry over", async ({ page }) => {
   await start();
   await page.keyboard.type("ing");
   await expect(page.getByLabel("Search", { exact: true })).toHaveValue("fencing");
+});
+
+test("what is typed before the opening appears isn't lost", async ({ page }) => {
+  const recording = await holdDownloads(page, /\/opening\/.*\.json$/);
+  const start = await openEarly(page);
+  await expect(new LoadingScreen(page).root).toHaveAttribute("hidden");
+  await page.keyboard.type("/ka");
+  recording.release();
+  await expect(new Opening(page).title).toBeVisible();
+  await page.keyboard.type("fka");
+  await start();
+  await expect(page.getByLabel("Search", { exact: true })).toHaveValue("kafka");
 });
 
 test("a tap doesn't cancel an early drag whose code is still downloading", async ({ page }) => {
@@ -310,6 +333,43 @@ test("a drag that begins in the opening and ends after the handover cuts the nod
 
 test.describe("by touch", () => {
   test.use({ ...PHONE, viewport: { width: 412, height: 700 } });
+
+  test("the card stays until the code of Details has arrived", async ({ page }) => {
+    const start = await openEarly(page);
+    await start();
+    const panelCode = await holdDownloads(page, /-dialogs\.wasm$/);
+    await page.getByRole("button", { name: "Details" }).tap();
+    await expect(page.locator("html")).toHaveAttribute("data-downloading");
+    await expect(page.locator("#side-panel")).toBeHidden();
+    panelCode.release();
+    await expect(page.getByRole("dialog").getByRole("heading", { level: 2 })).toBeFocused();
+  });
+
+  test("an early Pause adds no button at the handover", async ({ page }) => {
+    await page.addInitScript(playUpTo, 500);
+    const start = await openEarly(page);
+    await new Opening(page).button("Pause").tap();
+    await start();
+    await expect(new PlayPage(page).playButton).toHaveAccessibleName("Play");
+    await expect(new PlayPage(page).suggestedAction).toHaveCount(0);
+  });
+
+  test("an early Crash acts once, although a drag has put Heal in its place", async ({ page }) => {
+    const [opening, play, pointer] = [new Opening(page), new PlayPage(page), await finger(page)];
+    await page.addInitScript(playUpTo, 500);
+    const start = await openEarly(page);
+    await expect(opening.title).toBeVisible();
+    const node = await centerOf(opening.nodes.first());
+    await pointer.hold(node, offset(node, -160, 0));
+    await pointer.release();
+    await pointer.tap(await centerOf(opening.nodes.nth(2)));
+    await opening.button("Crash N3").dblclick();
+    await start();
+    await expect(play.stage.crashedNodes).toHaveAccessibleName(/^N3/);
+    await waitInPage(page, 500);
+    await expect(play.stage.crashedNodes).toHaveCount(1);
+    await expect(play.stage.sides).toContainText("1 of 5");
+  });
 
   test("an early tap on a node opens its menu", async ({ page }) => {
     const opening = new Opening(page);

@@ -10,6 +10,8 @@ use web_sys::Element;
 pub fn MenuButton(menu: Menu, #[prop(into)] label: Signal<String>, class: &'static str) -> impl IntoView {
     let open = open_menu();
     let is_open = move || open.get() == Some(menu);
+    // A second click doesn't cancel a menu whose code is still downloading.
+    let toggle = move |_| open.set((!is_open() || dom::query(".menu").is_none()).then_some(menu));
     view! {
         <button
             class=class
@@ -17,7 +19,7 @@ pub fn MenuButton(menu: Menu, #[prop(into)] label: Signal<String>, class: &'stat
             aria-label=move || (menu == Menu::Algorithm).then(|| t!("settings-algorithm-picker", algorithm = label.get()))
             aria-haspopup="true"
             aria-expanded=move || is_open().to_string()
-            on:click=move |_| open.set((!is_open()).then_some(menu))
+            on:click=toggle
         >
             <span>{label}</span>
             <Icon glyph=Glyph::ChevronDown/>

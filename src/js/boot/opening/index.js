@@ -21,17 +21,23 @@ export async function playOpening() {
   if (!hasOpening() || resumesEarlierVisit()) return false;
   const root = Object.assign(document.createElement("div"), { id: "opening", className: "waiting" });
   loading.hidden = true;
+  /** @type {KeyboardEvent[]} */
+  const keys = [];
+  const keepKey = (/** @type {KeyboardEvent} */ key) => keys.push(key);
+  addEventListener("keydown", keepKey);
   try {
     const page = new RecordedPage(root, await fetchPage());
     loading.before(root);
     const picture = new RecordedPicture(root);
     await picture.load();
     if (loading.isConnected && currentRoute() === "default") {
-      play(root, page, picture);
+      play(root, page, picture, keys);
       return true;
     }
   } catch (error) {
     console.warn("The opening could not be shown.", error);
+  } finally {
+    removeEventListener("keydown", keepKey);
   }
   root.remove();
   return false;
@@ -51,14 +57,16 @@ function resumesEarlierVisit() {
  * @param {HTMLElement} root
  * @param {RecordedPage} page
  * @param {RecordedPicture} picture
+ * @param {KeyboardEvent[]} keys What was typed while the page was blank.
  */
-async function play(root, page, picture) {
+async function play(root, page, picture, keys) {
   const presses = new EarlyPresses(root, page, (isWaiting) => {
     if (isWaiting) showProgress("{{page-press-received}}");
     else if (!hasFailed()) loading.hidden = true;
   });
   root.className = "";
   loading.role = "region";
+  presses.addKeys(keys);
   let position = 0;
   /** @type {number | undefined} */
   let previousTime;

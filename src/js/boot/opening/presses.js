@@ -1,11 +1,13 @@
 // Collects what the user does during the opening.
 import { NODE, PLAY_BUTTON } from "./page.js";
-import { labelOf, nameOf, OPENERS, replay } from "./replay.js";
+import { labelOf, nameOf, replay } from "./replay.js";
 
 /** These are used by pointing and dragging. */
 const SURFACES = ".stage, [role=slider]";
-/** These open a menu or a dialog, which a press on any other button would close. */
-const POPUPS = ".site-header button, [aria-haspopup]";
+/** These only open something. Any other press is about the moment on screen, so the run waits there. */
+const OPENERS = ".site-header *, [aria-haspopup], [aria-controls]";
+/** These open a menu, a dialog or another page, which would block a press on any other button. */
+const POPUPS = ".site-header :is(button, a), [aria-haspopup]";
 /** After Partition, a tap ticks a node instead of selecting it. */
 const PICKER = "[aria-keyshortcuts=X]";
 /** The keys that can be shortcuts. Enter and Tab work as in any page. */
@@ -48,6 +50,15 @@ export class EarlyPresses {
       root.addEventListener(type, (event) => this.#onPointer(event));
     }
     addEventListener("keydown", (event) => this.#onKey(event), { capture: true, signal: listeners.signal });
+  }
+
+  /** @param {KeyboardEvent[]} keys They were typed before the opening appeared. */
+  addKeys(keys) {
+    for (const key of keys) {
+      const field = this.#root.querySelector("input");
+      if (field !== document.activeElement || !field) this.#onKey(key);
+      else if (key.key.length === 1) field.value += key.key;
+    }
   }
 
   /** Whether a waiting press is about the moment on screen. */
@@ -125,7 +136,9 @@ export class EarlyPresses {
 
   /** @param {MouseEvent} event */
   #onClick(event) {
-    const button = /** @type {Element} */ (event.target).closest("button, .skip-link");
+    // Following a link at once would drop the waiting actions.
+    const waiting = this.holdsRun ? "button, a[href^='#']" : "button, .skip-link";
+    const button = /** @type {Element} */ (event.target).closest(waiting);
     if (!button) return;
     event.preventDefault();
     const opensPopup = button.matches(POPUPS);
@@ -136,7 +149,8 @@ export class EarlyPresses {
     if (button.matches(`${OPENERS}, ${PICKER}`) && this.#presses.some(({ mark }) => mark === button)) return;
     const repeat = (/** @type {HTMLElement} */ control) => control.click();
     const isPicker = button.matches(PICKER);
-    this.#add({ name: nameOf(button), label: labelOf(button), repeat, mark: button, opensPopup, isAwaited: isPicker });
+    const press = { name: nameOf(button), label: labelOf(button), shortcut: button.ariaKeyShortcuts, repeat };
+    this.#add({ ...press, mark: button, opensPopup, isAwaited: isPicker });
     if (!isPicker) return;
     // The simulator begins with one node ticked.
     const node = this.#page.targetNode;

@@ -2,8 +2,6 @@
 import { NODE } from "./page.js";
 
 const CONTROLS = "button, a, input, select, [role=slider], .stage";
-/** These only open something. Any other press is about the moment on screen, so the run waits there. */
-export const OPENERS = ".site-header *, [aria-haspopup], [aria-controls]";
 const NOTICE_MS = 8000;
 
 /**
@@ -13,6 +11,7 @@ const NOTICE_MS = 8000;
  * @property {number} [nodeIndex] The node that was tapped.
  * @property {string} [label] What a button said that it does. After an earlier press, it may do something else, such as
  *   Restart instead of Crash.
+ * @property {string | null} [shortcut] The key that does the same, in case the button makes way for another one.
  * @property {Element} [mark] Shows that the press is waiting.
  * @property {boolean} [opensPopup] It is repeated last, because a menu or a dialog would block other presses.
  * @property {boolean} [isAwaited] It changes what the next press hits, but only once its code has downloaded.
@@ -41,15 +40,18 @@ export async function replay(root, app, earlyPresses) {
   document.body.append(...marks.filter((mark) => root.contains(mark)));
   for (const mark of marks) mark.classList.add("pressed-early");
   root.remove();
-  for (const type of ["pointerdown", "click"]) addEventListener(type, ignoreRetry, { capture: true });
   if (focused) find(nameOf(focused))?.focus();
   if (field) Object.assign(field, { value: typed.value }).dispatchEvent(new Event("input", { bubbles: true }));
   const [done, skipped] = [new Set(), new Set()];
-  for (const { control, repeat, label, isAwaited, nodeIndex } of presses) {
+  for (const { control, repeat, label, shortcut, isAwaited, nodeIndex } of presses) {
     // A partition rearranges the nodes. A tap follows its node, but any other stroke has lost its meaning.
     if (control?.matches(".stage") && control.querySelector(".st-part-backdrop > *")) {
       if (nodeIndex === undefined) skipped.add("{{page-press-picture}}");
       else repeat(control, await restingCenter(control.querySelectorAll(NODE)[nodeIndex]));
+    } else if (shortcut && !app.querySelector(`[aria-keyshortcuts="${shortcut}"]`)) {
+      if (!done.has(label))
+        app.dispatchEvent(new KeyboardEvent("keydown", { key: shortcut.toLowerCase(), bubbles: true }));
+      done.add(label);
     } else {
       const isValid = control && (!label || (control.checkVisibility() && labelOf(control) === label));
       if (isValid) repeat(control);
@@ -62,17 +64,10 @@ export async function replay(root, app, earlyPresses) {
   // The second half of a double click asks for nothing new.
   reportSkipped(app, [...skipped.difference(done)].filter(Boolean));
   await downloadsFinished();
-  for (const type of ["pointerdown", "click"]) removeEventListener(type, ignoreRetry, { capture: true });
   for (const mark of marks) {
     if (mark.matches(".press-mark")) mark.remove();
     else mark.classList.remove("pressed-early");
   }
-}
-
-/** @param {Event} event A second press on a waiting button would close what the first one is about to open. */
-function ignoreRetry(event) {
-  const waiting = /** @type {Element} */ (event.target).closest(".pressed-early");
-  if (event.isTrusted && waiting?.matches(OPENERS) && isDownloading()) event.stopImmediatePropagation();
 }
 
 /** @param {Element} node */
@@ -83,12 +78,8 @@ async function restingCenter(node) {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-function isDownloading() {
-  return document.documentElement.hasAttribute("data-downloading");
-}
-
 async function downloadsFinished() {
-  while (isDownloading()) await new Promise(requestAnimationFrame);
+  while (document.documentElement.hasAttribute("data-downloading")) await new Promise(requestAnimationFrame);
 }
 
 /**

@@ -84,7 +84,7 @@ pub fn Hint(
     view! {
         <div class="hint-card" tabindex="-1" class:described=has_own_text hidden=is_hidden>
             {content}
-            <NextStep session suggestion is_held is_finished=has_seen_fencing has_replay/>
+            <NextStep session suggestion is_held is_finished=has_seen_fencing is_introduction has_replay/>
             {move || has_outcomes.get().then(|| view! { <Lazy load=move || load_outcome_picker(session)/> })}
             {link}
             <button

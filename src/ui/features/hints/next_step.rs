@@ -27,6 +27,7 @@ pub fn NextStep(
     suggestion: Memo<Option<Suggestion>>,
     is_held: Memo<bool>,
     is_finished: Memo<bool>,
+    is_introduction: Memo<bool>,
     has_replay: WriteSignal<bool>,
 ) -> impl IntoView {
     let overlays = Overlays::from_context();
@@ -34,7 +35,7 @@ pub fn NextStep(
     let label = Memo::new(move |_| match suggestion.get() {
         _ if is_held.get() => t!("hint-continue"),
         _ if is_finished.get() => "",
-        Some(Suggestion::Watch) if !session.playing().get() => t!("hint-continue"),
+        Some(Suggestion::Watch) if !session.playing().get() && !is_introduction.get() => t!("hint-continue"),
         Some(suggestion) => label(session, suggestion),
         None => "",
     });

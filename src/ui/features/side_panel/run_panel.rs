@@ -64,8 +64,10 @@ pub fn RunPanel(
         _ => None,
     });
     let question = overlays.question;
+    let lacks_explanation = RwSignal::new(true);
+    let load = move || async move { load_explanation(session).await.inspect(|_| lacks_explanation.set(false)) };
     view! {
-        <SidePanel tabs content>
+        <SidePanel tabs content lacks_explanation>
             // A result keeps its place in its replay while another tab is open.
             <div class="panel-page result-page" hidden=move || !overlays.panels.is_open(Tab::Result)>
                 {search.map(|search| view! { <LazyCounterexample session search/> })}
@@ -74,7 +76,7 @@ pub fn RunPanel(
             <Lazy
                 when=Signal::derive(move || question.with(Option::is_some))
                 on_error=Callback::new(move |()| question.set(None))
-                load=move || load_explanation(session)
+                load
             />
         </SidePanel>
     }

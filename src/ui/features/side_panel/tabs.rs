@@ -42,6 +42,9 @@ pub fn SidePanel(
     #[prop(into)] tabs: Signal<Vec<Tab>>,
     /// Renders a tab when it opens. `None` if `children` show that tab.
     content: Callback<Tab, Option<AnyView>>,
+    /// Whether the code of the explanation has yet to arrive. Until then, an open question covers nothing.
+    #[prop(optional)]
+    lacks_explanation: RwSignal<bool>,
     /// Views that stay mounted, such as the explanation that covers the tab while a question is open.
     #[prop(optional)]
     children: Option<Children>,
@@ -50,7 +53,7 @@ pub fn SidePanel(
     let tabs = Memo::new(move |_| tabs.get());
     render_effect(move || overlays.panels.offered.set(tabs.get()));
     let open_tab = Memo::new(move |_| overlays.panels.tab.get().filter(|tab| tabs.with(|tabs| tabs.contains(tab))));
-    let is_covered = move || overlays.question.with(Option::is_some);
+    let is_covered = move || overlays.question.with(Option::is_some) && !lacks_explanation.get();
     let close = move |_| {
         let tab_button = dom::query(".panel-tabs [aria-controls=side-panel][aria-expanded=true]");
         // Play hides the tabs on a phone, and the focus then stays on More.

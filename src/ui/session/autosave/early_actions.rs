@@ -10,8 +10,8 @@ use conclave_state::open_run::OpenRun;
 /// The session storage key for actions taken before autosave starts.
 const STORAGE_KEY: &str = storage_key!("first");
 
-/// Installs listeners that save the user's actions if the page is hidden before autosave has started. Applies only to
-/// the default run (opened without URL parameters). Returns whether an earlier page load saved any actions.
+/// Installs listeners that save the user's actions if the page is hidden or left before autosave has started. Applies only
+/// to the default run (opened without URL parameters). Returns whether an earlier page load saved any actions.
 pub fn save_on_unload(session: Session) -> bool {
     let save = move || {
         if !history::has_active_fragment()
@@ -23,14 +23,15 @@ pub fn save_on_unload(session: Session) -> bool {
     // Mobile browsers may discard a hidden page without firing `pagehide`.
     add_window_listener("pagehide", save);
     add_window_listener("visibilitychange", save);
+    on_cleanup(save);
     Area::Session.get(STORAGE_KEY).is_some()
 }
 
-/// Replays the saved actions if the page was reloaded. On any other navigation, discards them.
+/// Replays the saved actions if the user has reloaded the page or returned to it. A new visit discards them.
 pub fn restore(session: Session) {
     let Some(encoded) = Area::Session.get(STORAGE_KEY) else { return };
     Area::Session.remove(STORAGE_KEY);
-    if history::is_reload_or_return() {
+    if history::is_reload_or_return() || !history::is_first_page() {
         session.change(|run| run.restore_early_actions(&encoded, !prefers_reduced_motion()));
     }
 }
