@@ -6,6 +6,7 @@ use crate::ui::browser::media::prefers_reduced_motion;
 use crate::ui::browser::storage::{Area, storage_key};
 use crate::ui::session::Session;
 use conclave_state::open_run::OpenRun;
+use leptos::prelude::on_cleanup;
 
 /// The session storage key for actions taken before autosave starts.
 const STORAGE_KEY: &str = storage_key!("first");
