@@ -41,6 +41,7 @@ failover-details = Details
 failover-at-once = sofort
 failover-after = nach { $time }
 failover-after-origin = { $time } nach { $origin }
+failover-right-after = direkt nach { $origin }
 failover-origin-fault = dem Fehler
 failover-origin-failover = dem vorigen Failover
 failover-origin-takeover = der Übernahme durch { $node }
@@ -233,6 +234,7 @@ failover-countdown =
     { $service ->
         [lock] Die letzte Änderung der Lease
         [database] Die letzte Erneuerung
+        [none] Die letzte Nachricht des Leaders
        *[other] Der letzte Heartbeat
     } { $is_earlier ->
         [true] kam { $time } vor

@@ -41,6 +41,7 @@ failover-details = Details
 failover-at-once = at once
 failover-after = after { $time }
 failover-after-origin = { $time } after { $origin }
+failover-right-after = right after { $origin }
 failover-origin-fault = the fault
 failover-origin-failover = the previous failover
 failover-origin-takeover = { $node }'s takeover
@@ -233,6 +234,7 @@ failover-countdown =
     The last { $service ->
         [lock] lease update
         [database] renewal
+        [none] message from the leader
        *[other] heartbeat
     } { $is_earlier ->
         [true] was seen { $time } before

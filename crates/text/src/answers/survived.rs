@@ -56,7 +56,8 @@ impl Teller<'_> {
             }
             (None, _) => (String::new(), None),
         };
-        let cost = failover.and_then(|failover| cost_row(self.words, self.sim, failover));
+        let cost =
+            failover.filter(|it| it.previous.is_some()).and_then(|failover| cost_row(self.words, self.sim, failover));
         Told {
             title: failover.and_then(Failover::winner).map(|_| result.clone()),
             result: result + ".",

@@ -13,9 +13,11 @@ impl Teller<'_> {
     /// Such as "at once" or "after 250 ms", or "250 ms after the heal" where the reader could count from another moment.
     pub(super) fn after(&self, mark: Mark) -> String {
         let time = self.time_until(mark);
+        let is_instant = printed_span(self.failover.since.at, mark.at) == 0;
         match self.origin() {
-            _ if printed_span(self.failover.since.at, mark.at) == 0 => t!("failover-at-once").into(),
+            Some(origin) if is_instant => t!("failover-right-after", origin),
             Some(origin) => t!("failover-after-origin", time, origin),
+            None if is_instant => t!("failover-at-once").into(),
             None => t!("failover-after", time),
         }
     }

@@ -238,3 +238,16 @@ fn a_fault_beside_a_paused_leader_is_titled_by_the_takeover() {
     let player = play("lease, first_leader: N1", "at: 2s, pause: N1; at: 2050ms, crash: N3", 9);
     assert!(story(&player).lines().next().unwrap().ends_with(" took over"), "{}", story(&player));
 }
+
+#[test]
+fn a_fault_during_the_first_election_is_not_charged_for_the_startup() {
+    let player = play("raft, first_leader: N1", "at: 10ms, crash: N3", 2);
+    assert_story(&player, &["crashed N3", "N1 won"]);
+    assert!(!story(&player).contains("could commit"), "{}", story(&player));
+}
+
+#[test]
+fn a_reunion_long_after_the_heal_is_not_said_to_be_immediate() {
+    let player = play("bully", "at: 5s, isolate: N5; at: 5383ms, heal: true", 7);
+    assert_story(&player, &["N5 prevailed right after the leaders met"]);
+}
