@@ -248,6 +248,6 @@ fn a_fault_during_the_first_election_is_not_charged_for_the_startup() {
 
 #[test]
 fn a_reunion_long_after_the_heal_is_not_said_to_be_immediate() {
-    let player = play("bully", "at: 5s, isolate: N5; at: 5383ms, heal: true", 7);
+    let player = play("bully, seed: 7", "at: 5s, isolate: N5; at: 5383ms, heal: true", 7);
     assert_story(&player, &["N5 prevailed right after the leaders met"]);
 }
