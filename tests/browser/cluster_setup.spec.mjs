@@ -123,7 +123,7 @@ test.describe("on a phone", () => {
     await expect(play.headline).toContainText(/You crashed us-east.*3 of 5 votes/);
     await play.chooseFromMore("Isolate eu-west");
     await expect(play.stage.sides).toContainText("eu-west");
-    await expect(play.headline).toContainText(/eu-west.*reaches [12] of 5 voters and needs 3/);
+    await expect(play.headline).toContainText(/eu-west.*has [12] of 5 voters and needs 3/);
     await play.undo();
     await play.showTab("Inspect");
     await expect(setup.facts).toContainText(/us-east2 nodes\. The cluster survives.*the other regions are healthy/);
