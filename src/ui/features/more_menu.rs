@@ -48,7 +48,7 @@ fn MoreSheet(session: Session) -> impl IntoView {
     let first_items = move || situation.with(|(.., buttons)| untrack(|| first_items(session, buttons)));
     let sections = move || situation.with(|_| untrack(|| more_sections(session)));
     view! {
-        <TimelineBar sessions=vec![session]><Scrubber session numbers_rows=true/></TimelineBar>
+        <TimelineBar session><Scrubber session numbers_rows=true/></TimelineBar>
         <LazyElectionCases session/>
         <div class="menu-section">{first_items}</div>
         {sections}

@@ -31,7 +31,6 @@ pub use branches::RunSummary;
 pub use fast_forward::IdleSkipper;
 pub use gestures::GestureCheck;
 pub use pacing::{Frame, PacedFrame, Pacer};
-pub use story::step_story;
 pub use text_edits::EditHistory;
 pub use update::{Outcome, Refresh, Update};
 

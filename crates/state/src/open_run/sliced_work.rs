@@ -129,7 +129,7 @@ impl OpenRun {
     }
 
     /// Runs `command` once there is no unfinished work.
-    pub(super) fn after_work(&mut self, command: impl FnOnce(&mut OpenRun) + 'static) {
+    pub fn after_work(&mut self, command: impl FnOnce(&mut OpenRun) + 'static) {
         match &mut self.work.pending {
             Some(pending) => pending.waiting.push_back(Box::new(command)),
             None => command(self),

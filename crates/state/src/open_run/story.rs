@@ -6,55 +6,47 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::sim::Micros;
 use conclave_learn::story::{ChangeSearch, next_change, previous_change};
 
-/// Finds the nearest change in any of `runs`, which share a clock, and moves that run there. Returns its new headline
-/// for screen readers. If there is no change, the first run moves by one event. A paper figure moves by one panel.
-pub fn step_story(runs: &mut [&mut OpenRun], is_forward: bool) -> Option<String> {
-    if let [run] = runs
-        && let Some(at) = adjacent_panel(run, is_forward)
-    {
-        run.seek(at);
-        return None;
-    }
-    let now = runs.first()?.now();
-    let find = if is_forward { next_change } else { previous_change };
-    let searchable = runs.iter_mut().filter(|run| run.is_searchable());
-    let changes = searchable.filter_map(|run| Some((find(run.describe, &run.words(), &mut run.player)?, run)));
-    if let Some((moment, run)) = changes.min_by_key(|(moment, _)| moment.at.abs_diff(now)) {
-        run.player.seek_bounded(SeekTarget::Moment(moment));
-        return Some(run.finish_at_change());
-    }
-    runs[0].step_by_event(is_forward);
-    None
-}
-
 impl OpenRun {
-    /// Like [`step_story`] for this run alone, but the search is long work, and the run announces its new headline.
+    /// Moves to the next or the previous change, and announces the new headline. If there is no change, the run moves by
+    /// one event. A paper figure moves by one panel.
     pub fn step_to_change(&mut self, is_forward: bool) {
-        self.after_work(move |run| {
-            if let Some(at) = adjacent_panel(run, is_forward) {
-                return run.seek(at);
-            }
-            if !run.is_searchable() {
-                return run.step_by_event(is_forward);
-            }
-            let mut search = ChangeSearch::new(run.describe, run.words(), &run.player, is_forward);
-            run.work(
-                run.course(),
-                move |player, allowance| search.resume(player, allowance),
-                move |run, change| match change {
-                    Some(moment) => run.go_to_change(moment),
-                    None => run.step_by_event(is_forward),
-                },
-            );
+        self.after_work(move |run| match adjacent_panel(run, is_forward) {
+            Some(at) => run.seek(at),
+            None => run.find_change(is_forward, move |run, change| run.go_to_change(change, is_forward)),
         });
     }
 
-    /// A custom algorithm may be slow or fail, so it runs only as far as the user plays it.
-    fn is_searchable(&self) -> bool {
-        self.setup.algorithm().code().is_none()
+    /// Like [`Self::step_to_change`], but never in slices. Returns the new headline if there was a change.
+    pub fn step_to_change_now(&mut self, is_forward: bool) -> Option<String> {
+        if let Some(at) = adjacent_panel(self, is_forward) {
+            self.seek(at);
+            return None;
+        }
+        let find = if is_forward { next_change } else { previous_change };
+        if self.is_searchable()
+            && let Some(moment) = find(self.describe, &self.words(), &mut self.player)
+        {
+            self.player.seek_bounded(SeekTarget::Moment(moment));
+            return Some(self.finish_at_change());
+        }
+        self.step_by_event(is_forward);
+        None
     }
 
-    fn go_to_change(&mut self, moment: Moment) {
+    /// Searches for the next or the previous change without moving. If the search is canceled, `then` is dropped.
+    pub fn find_change(&mut self, is_forward: bool, then: impl FnOnce(&mut OpenRun, Option<Moment>) + 'static) {
+        self.after_work(move |run| {
+            if !run.is_searchable() {
+                return then(run, None);
+            }
+            let mut search = ChangeSearch::new(run.describe, run.words(), &run.player, is_forward);
+            run.work(run.course(), move |player, allowance| search.resume(player, allowance), then);
+        });
+    }
+
+    /// Moves to the result of [`Self::find_change`], or by one event if it found none.
+    pub fn go_to_change(&mut self, change: Option<Moment>, is_forward: bool) {
+        let Some(moment) = change else { return self.step_by_event(is_forward) };
         self.seek_then(
             move |player| player.begin_bounded_seek(SeekTarget::Moment(moment)),
             |run, _| {
@@ -62,6 +54,11 @@ impl OpenRun {
                 run.announce(headline);
             },
         );
+    }
+
+    /// A custom algorithm may be slow or fail, so it runs only as far as the user plays it.
+    fn is_searchable(&self) -> bool {
+        self.setup.algorithm().code().is_none()
     }
 
     /// Returns the new headline.

@@ -33,14 +33,18 @@ chunk! { panels:
     }
 }
 
-/// The timeline of `sessions`, which share the first one's clock. `children` are their overview sliders. With several
-/// sessions, the page places the message diagrams itself.
+/// The timeline of `session` and its twin, if it has one. `children` are their overview sliders. With a twin, the page
+/// places the message diagrams itself, and `on_step` moves both runs.
 #[component]
-pub fn TimelineBar(sessions: Vec<Session>, children: Children) -> impl IntoView {
-    let (session, is_single) = (sessions[0], sessions.len() == 1);
+pub fn TimelineBar(
+    session: Session,
+    #[prop(optional)] on_step: Option<Callback<bool>>,
+    children: Children,
+) -> impl IntoView {
+    let is_single = session.with_twin().count() == 1;
     let panels = Overlays::from_context().panels;
     let on_error = Callback::new(move |()| panels.show_diagram(false));
-    let on_step = Callback::new(move |is_forward| story::step(&sessions, is_forward));
+    let on_step = on_step.unwrap_or_else(|| Callback::new(move |is_forward| story::step(session, is_forward)));
     view! {
         <section
             class="timeline-bar"

@@ -11,4 +11,5 @@ mod rule_effect;
 mod schedule_picker;
 pub mod session_pair;
 mod side_view;
+mod stepping;
 mod url_sync;

@@ -9,6 +9,7 @@ use super::results_table::ResultsTable;
 use super::schedule_picker::SchedulePicker;
 use super::session_pair::{CompareRequest, SessionPair};
 use super::side_view::SideView;
+use super::stepping::step_both;
 use super::url_sync;
 use crate::ui::browser::history;
 use crate::ui::browser::loading::chunk_macro::chunk;
@@ -113,7 +114,7 @@ fn ComparePage(session: Session, request: CompareRequest) -> impl IntoView {
                 <SidePanel tabs=vec![Tab::Result, Tab::Fencing] content/>
             </main>
             <Show when=move || !is_question.get()>
-                <TimelineBar sessions=pair.sides().to_vec()>
+                <TimelineBar session on_step=step_both(pair.sides())>
                     {scrubber_row(0)}
                     {scrubber_row(1)}
                     <FastForwardIndicator sessions=pair.sides().to_vec()/>

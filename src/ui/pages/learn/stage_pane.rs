@@ -84,7 +84,7 @@ pub fn StagePane(
         </section>
         <div class="learn-time">
             <StepScrubber player/>
-            <TimelineBar sessions=vec![session]>
+            <TimelineBar session>
                 <Scrubber session/>
                 <Show when=move || show_fast_forward.get()><FastForwardIndicator sessions=vec![session]/></Show>
             </TimelineBar>

@@ -182,6 +182,5 @@ fn timeline(session: Session, introduces: bool, is_phone: bool) -> AnyView {
     if is_phone {
         return view! { <div hidden>{indicators}</div> }.into_any();
     }
-    view! { <TimelineBar sessions=vec![session]><Scrubber session numbers_rows=true/>{indicators}</TimelineBar> }
-        .into_any()
+    view! { <TimelineBar session><Scrubber session numbers_rows=true/>{indicators}</TimelineBar> }.into_any()
 }

@@ -4,7 +4,6 @@ use super::{crash, play_until, raft, told};
 use conclave_engine::playback::Allowance;
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{Fault, MILLISECOND, SECOND, ShortText, Target};
-use conclave_state::open_run::step_story;
 
 #[test]
 fn screen_readers_hear_each_row_of_an_answer_once() {
@@ -42,7 +41,7 @@ fn next_change_stops_where_the_answer_changes() {
     run.answer_actions();
     run.apply_action(Fault::Write(ShortText::new("x=1").unwrap(), Target::Leader));
     let mut titles = Vec::new();
-    while run.now() < SECOND + 200 * MILLISECOND && step_story(&mut [&mut run], true).is_some() {
+    while run.now() < SECOND + 200 * MILLISECOND && run.step_to_change_now(true).is_some() {
         titles.push(run.headline().story_title().to_owned());
     }
     assert_eq!(titles.first().unwrap(), "x=1 isn't confirmed yet");

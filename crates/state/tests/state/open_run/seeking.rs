@@ -2,7 +2,6 @@
 
 use super::*;
 use conclave_engine::playback::MilestoneFilter;
-use conclave_state::open_run::step_story;
 
 #[test]
 fn a_step_pauses_and_a_step_back_reverses_it() {
@@ -63,7 +62,7 @@ fn each_story_step_through_a_failover_has_a_new_headline() {
     for (is_forward, end) in [(true, "is the leader in term 2"), (false, "Leader N1 crashed")] {
         let mut stories = Vec::new();
         while !run.headline().title.contains(end) {
-            let story = step_story(&mut [&mut run], is_forward).expect("a change");
+            let story = run.step_to_change_now(is_forward).expect("a change");
             assert!(stories.len() < 12 && stories.last() != Some(&story), "{stories:#?}");
             stories.push(story);
         }
@@ -75,17 +74,8 @@ fn each_story_step_through_a_failover_has_a_new_headline() {
 fn without_a_change_a_story_step_moves_by_one_event() {
     let mut run = paused_at("raft", 10 * SECOND);
     let steps = run.player().moment().steps;
-    assert_eq!(step_story(&mut [&mut run], true), None);
+    assert_eq!(run.step_to_change_now(true), None);
     assert_eq!(run.player().moment().steps, steps + 1);
-}
-
-#[test]
-fn a_comparison_steps_to_the_nearest_change_on_either_side() {
-    let (mut left, mut right) = (paused_at("lease", 30 * SECOND), paused_at("raft", 30 * SECOND));
-    left.apply_action(Fault::Crash(Target::Leader));
-    right.apply_action(crash(1));
-    assert!(step_story(&mut [&mut left, &mut right], true).is_some());
-    assert!(left.now() == 30 * SECOND && right.now() > 30 * SECOND);
 }
 
 #[test]
@@ -93,10 +83,10 @@ fn a_paper_figure_steps_by_panel_until_the_user_acts() {
     let mut run = OpenRun::new(setup(FIGURE_8), true);
     let ends = run.setup().panel_ends();
     for (is_forward, at) in [(true, ends[0]), (true, ends[1]), (false, ends[0]), (false, 0)] {
-        step_story(&mut [&mut run], is_forward);
+        run.step_to_change_now(is_forward);
         assert_eq!(run.now(), at);
     }
     run.apply_action(crash(4));
-    step_story(&mut [&mut run], true);
+    run.step_to_change_now(true);
     assert_ne!(run.now(), ends[0]);
 }

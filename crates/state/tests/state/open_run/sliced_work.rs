@@ -5,8 +5,9 @@ use conclave_engine::playback::player::Moment;
 use conclave_engine::playback::{Recording, SeekTarget};
 use conclave_engine::scenarios::{Entry, Trigger};
 use conclave_engine::sim::{Fault, HOUR, MINUTE, SECOND};
-use conclave_state::open_run::{OpenRun, step_story};
+use conclave_state::open_run::OpenRun;
 use std::cell::Cell;
+use std::sync::mpsc::{TryRecvError, channel};
 
 /// No slice moves the player by more events than this.
 const MAX_SLICE_EVENTS: u64 = 20_000;
@@ -164,12 +165,31 @@ fn a_position_that_turns_out_to_be_too_far_gets_a_warning() {
 #[test]
 fn previous_change_finds_the_same_moment_in_slices() {
     let mut whole = paused_at("raft?n=25", 20 * SECOND);
-    step_story(&mut [&mut whole], false);
+    whole.step_to_change_now(false);
     let mut run = sliced(paused_at("raft?n=25", 20 * SECOND));
     run.step_to_change(false);
     finish(&mut run);
     assert_eq!(position(&run), position(&whole));
     assert_told(&mut run, "is the leader");
+}
+
+#[test]
+fn a_search_for_a_change_reports_it_without_moving_unless_it_is_canceled() {
+    let mut whole = paused_at("raft?n=25", 20 * SECOND);
+    whole.step_to_change_now(false);
+    for is_canceled in [false, true] {
+        let mut run = sliced(paused_at("raft?n=25", 20 * SECOND));
+        let (before, (sender, found)) = (position(&run), channel());
+        run.find_change(false, move |_, change| sender.send(change).unwrap());
+        if is_canceled {
+            run.cancel_work();
+            assert_eq!(found.try_recv(), Err(TryRecvError::Disconnected));
+        } else {
+            finish(&mut run);
+            assert_eq!(found.try_recv(), Ok(Some(whole.player().moment())));
+        }
+        assert_eq!(position(&run), before);
+    }
 }
 
 #[test]

@@ -41,7 +41,7 @@ pub fn MomentPicker(draft: Draft, preview: Preview) -> impl IntoView {
         }
         let (at, is_change) = loop {
             let before = session.moment();
-            let is_change = story::step_now(&[session], is_forward);
+            let is_change = story::step_now(session, is_forward);
             let at = untrack(|| draft.moment());
             if at != from || session.moment() == before {
                 break (at, is_change);
