@@ -374,6 +374,7 @@ answer-wont-confirm = { $leader } bestätigt nichts, was noch verloren gehen kan
 answer-client-confirmed = Der Client erhielt { $after } eine Bestätigung
 answer-waited-for-majority = { $node } antwortete, sobald eine Mehrheit den Empfang bestätigt hatte.
 answer-waited-for-isr = { $node } antwortete, sobald jedes In-Sync-Replikat den Wert geholt hatte.
+answer-waited-for-removal = { $node } musste auf das Entfernen von { $nodes } aus der ISR warten.
 answer-waited-for-standby = { $node } antwortete, sobald der Standby den Empfang bestätigt hatte.
 answer-only-copy = Bis dahin hatte nur { $node } eine Kopie.
 answer-still-stored =

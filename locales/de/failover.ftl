@@ -120,8 +120,8 @@ failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Sti
 failover-problem-cut-off = Die Heartbeats von { $leader } erreichten { $nodes } nicht mehr.
 failover-problem-no-service =
     { $service ->
-        [queue] { $leader } verlor den Kontakt zu ZooKeeper.
-        [partition] { $leader } verlor den Kontakt zum Controller.
+        [queue] { $leader } konnte ZooKeeper nicht mehr erreichen.
+        [partition] { $leader } konnte den Controller nicht mehr erreichen.
         [database] { $leader } konnte den Leader-Key nicht mehr erneuern.
        *[lock] { $leader } konnte seine Lease nicht mehr erneuern.
     }
@@ -234,7 +234,7 @@ failover-countdown =
     { $service ->
         [lock] Die letzte Änderung der Lease
         [database] Die letzte Erneuerung
-        [none] Die letzte Nachricht des Leaders
+        [none] Das letzte Lebenszeichen des Leaders
        *[other] Der letzte Heartbeat
     } { $is_earlier ->
         [true] kam { $time } vor
@@ -345,7 +345,6 @@ failover-defeat-no-quorum =
         [one] erreichte
        *[other] erreichten je
     } nur { $reached } der { $needed } nötigen Stimmberechtigten
-failover-defeat-overtaken = { $node } wurde von { $rival } überholt ({ $term_word } zu niedrig)
 failover-obstacle-none-running =
     kein Knoten { $past ->
         [true] lief
@@ -626,7 +625,7 @@ failover-cost-lingers =
        *[powerless] { $leader } hält sich noch für den Leader, kann aber nichts committen.
     }
 failover-cost-lingered = { $leader } trat { $time } später zurück: { $reason }.
-failover-cost-overlap = { $time } lang führten zwei Knoten zugleich.
+failover-cost-overlap = { $time } lang beanspruchten zwei Knoten die Führung.
 failover-cost-other-winners = { $nodes } beanspruchten jeweils den Sieg
 failover-cost-late-outage = Der Cluster war die letzten { $time } ohne Leader.
 

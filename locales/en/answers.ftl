@@ -96,7 +96,7 @@ answer-voters =
         [true] were then
        *[false] are
     } { $nodes }.
-answer-cut-from-service = { $nodes } lost contact with { $service }.
+answer-cut-from-service = { $nodes } could no longer reach { $service }.
 answer-cut-from-leader = { $leader } could no longer exchange messages with { $nodes }.
 answer-cut-from-store =
     { $has_app ->
@@ -377,6 +377,7 @@ answer-wont-confirm = { $leader } won't confirm a write that could be lost.
 answer-client-confirmed = The client got a confirmation { $after }
 answer-waited-for-majority = { $node } answered once a majority had acknowledged it.
 answer-waited-for-isr = { $node } answered once every in-sync replica had fetched it.
+answer-waited-for-removal = { $node } had to wait for the removal of { $nodes } from the ISR.
 answer-waited-for-standby = { $node } answered once the standby had acknowledged it.
 answer-only-copy = By then, only { $node } had a copy.
 answer-still-stored =

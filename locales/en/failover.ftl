@@ -120,8 +120,8 @@ failover-problem-no-quorum = { $leader } was left with { $reached } of { $total 
 failover-problem-cut-off = { $leader }'s heartbeats no longer reached { $nodes }.
 failover-problem-no-service =
     { $service ->
-        [queue] { $leader } lost contact with ZooKeeper.
-        [partition] { $leader } lost contact with the controller.
+        [queue] { $leader } could no longer reach ZooKeeper.
+        [partition] { $leader } could no longer reach the controller.
         [database] { $leader } could no longer renew the leader key.
        *[lock] { $leader } could no longer renew its lease.
     }
@@ -234,7 +234,7 @@ failover-countdown =
     The last { $service ->
         [lock] lease update
         [database] renewal
-        [none] message from the leader
+        [none] sign of life from the leader
        *[other] heartbeat
     } { $is_earlier ->
         [true] was seen { $time } before
@@ -345,7 +345,6 @@ failover-defeat-no-quorum =
         [one] reach
        *[other] each reach
     } only { $reached } of the { $needed } voters needed
-failover-defeat-overtaken = { $rival }'s higher { $term_word } overtook { $node }'s
 failover-obstacle-none-running =
     no node { $past ->
         [true] was
@@ -626,7 +625,7 @@ failover-cost-lingers =
        *[powerless] { $leader } still thinks it leads, but can't commit.
     }
 failover-cost-lingered = { $leader } stepped down { $time } after that win: { $reason }.
-failover-cost-overlap = Two nodes led at once for { $time }.
+failover-cost-overlap = Two nodes claimed the leadership for { $time }.
 failover-cost-other-winners = { $nodes } each claimed the win
 failover-cost-late-outage = The cluster was leaderless for the last { $time }.
 

@@ -99,6 +99,8 @@ pub struct WriteTrail {
     pub term: Option<Term>,
     /// What that leader last needed to confirm the write.
     pub rule: Option<CommitRule>,
+    /// The replicas that left Kafka's ISR while the client waited.
+    pub left_isr: NodeSet,
     /// The size of a majority, and the number of voters, by that leader's membership.
     pub quorum: (usize, usize),
     /// When the receiver proposed another value instead, which a Paxos promise had reported.
@@ -159,6 +161,7 @@ impl WriteTrail {
             successor: sim.facts().leader_on_record().or(sim.leader()).filter(|&newest| Some(newest) != leader),
             term: receiver.term(),
             rule: None,
+            left_isr: NodeSet::default(),
             quorum: (members.quorum(), members.voters.len()),
             adopted: None,
             copies: Vec::new(),
@@ -221,7 +224,12 @@ impl WriteTrail {
         let Some(request) = sim.clients().request(self.request) else { return };
         let mark = Mark::now(sim);
         if self.reply.is_none() {
-            self.rule = self.leader.and_then(rule_of).or(self.rule);
+            let rule = self.leader.and_then(rule_of).or(self.rule);
+            if let Some((CommitRule::InSync { isr: before, .. }, CommitRule::InSync { isr, .. })) = self.rule.zip(rule)
+            {
+                self.left_isr = self.left_isr | (before - isr);
+            }
+            self.rule = rule;
             for note in step.notes.iter().filter(|_| step.process == Some(self.receiver) && !sim.elects_leader()) {
                 if let &Note::Adopted { value, .. } = note {
                     self.adopted = Some((mark, ShortText::from_u64(value))).filter(|it| it.1 != self.value);

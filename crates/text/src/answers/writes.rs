@@ -183,7 +183,9 @@ impl Teller<'_> {
     /// What the node had waited for before it confirmed the write.
     fn describe_confirmation(&self, trail: &WriteTrail, reply: Reply) -> String {
         let node = trail.receiver;
+        let dropped = trail.left_isr - reply.holders;
         match trail.rule {
+            _ if !dropped.is_empty() => t!("answer-waited-for-removal", node, nodes = format_node_set(dropped)),
             Some(CommitRule::Majority) if reply.holders.len() >= trail.quorum.0 => {
                 t!("answer-waited-for-majority", node)
             }

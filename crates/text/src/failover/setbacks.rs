@@ -129,9 +129,6 @@ impl Teller<'_> {
             Defeat::Preempted if losers.len() > 1 => {
                 t!("failover-defeat-all-preempted", nodes = format_node_set(losers), term_word = self.words.term_word())
             }
-            Defeat::Preempted if let Some(rival) = self.failover.overtaker(attempt) => {
-                t!("failover-defeat-overtaken", node, rival, term_word = self.words.term_word())
-            }
             Defeat::Preempted => t!("failover-defeat-preempted", node, term_word = self.words.term_word()),
             Defeat::Refused(voters, reason) => {
                 t!(

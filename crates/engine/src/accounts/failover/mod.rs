@@ -20,7 +20,7 @@ pub use obstacle::{Obstacle, Stall};
 pub use phases::{Phase, PhaseKind};
 
 use super::Accounts;
-use super::strategies::can_still_win;
+use super::strategies::challenger;
 use crate::sim::facts::{Candidacy, Period};
 use crate::sim::{CoordinationState, Micros, ProcessId, Simulation};
 use std::sync::Arc;
@@ -173,14 +173,6 @@ impl Failover {
         stalls.map(start).chain(self.defeats().map(|(_, mark, _)| mark)).min()
     }
 
-    /// The rival that had a higher term or ballot when `attempt` failed, if there was exactly one.
-    pub fn overtaker(&self, attempt: &Attempt) -> Option<ProcessId> {
-        let (failed, _) = attempt.defeat?;
-        let mut rivals =
-            self.attempts.iter().filter(|it| it.node != attempt.node && it.term > attempt.term && it.began < failed);
-        rivals.next().map(|rival| rival.node).filter(|&first| rivals.all(|other| other.node == first))
-    }
-
     /// Whether an obstacle delayed the detection, so that it is told first.
     pub fn is_detected_late(&self) -> bool {
         self.first_setback().zip(self.detection).is_some_and(|(setback, detection)| setback < detection.mark)
@@ -272,9 +264,6 @@ impl<'a> Accounts<'a> {
 
     /// The first candidate whose requests are on their way to depose a working leader.
     pub fn challenger(self) -> Option<&'a Candidacy> {
-        let win = self.latest_failover()?.win.as_ref()?;
-        let mut later =
-            self.sim.facts().candidacies().recent().iter().filter(|it| it.asks_for.is_some() && it.term > win.term);
-        later.find(|it| can_still_win(self.sim, it))
+        challenger(self.sim, self.latest_failover()?.win.as_ref()?.term)
     }
 }

@@ -57,7 +57,7 @@ impl Failover {
                 attempt.defeat = Some((Mark::now(sim), defeat));
                 attempt.faults = faults;
                 self.mark_split_vote(sim, candidacy.proposed_term());
-            } else if is_answered && candidacy.is_open {
+            } else if is_answered {
                 reconsider(sim, attempt, candidacy);
             }
         }
@@ -206,7 +206,13 @@ pub(super) fn is_writing(sim: &dyn Simulation, node: ProcessId) -> bool {
     sim.node(node).is_up() && sim.node(node).disk().busy_until >= sim.now().max(1)
 }
 
-pub fn can_still_win(sim: &dyn Simulation, candidacy: &Candidacy) -> bool {
+/// The first candidate whose requests are on their way to depose the leader of `term`.
+pub fn challenger(sim: &dyn Simulation, term: Option<Term>) -> Option<&Candidacy> {
+    let mut recent = sim.facts().candidacies().recent().iter();
+    recent.find(|it| it.asks_for.is_some() && it.term > term && can_still_win(sim, it))
+}
+
+fn can_still_win(sim: &dyn Simulation, candidacy: &Candidacy) -> bool {
     let node = candidacy.node;
     candidacy.is_open
         && sim.node(node).is_up()

@@ -16,7 +16,9 @@ pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faul
     let voters = sim.members_of(node).voters;
     let connected = sim.node(node).connected_nodes();
     if !sim.node(node).is_up() {
-        return (Defeat::Unavailable, stopping(sim, node));
+        let running = sim.nodes_where(|it| it.is_up() || it.id() == node);
+        let was_refused = sim.is_quorum(node, running) && !sim.is_quorum(node, running - candidacy.refusers());
+        return if was_refused { find_past_defeat(sim, candidacy) } else { (Defeat::Unavailable, stopping(sim, node)) };
     }
     if !sim.facts().can_compete(node) {
         return (Defeat::NoQuorum((connected & voters).len()), separating(sim, node.into(), voters));
@@ -49,10 +51,14 @@ pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faul
 }
 
 /// Another voter has answered an `attempt` that had already failed. It joins the voters named, and its refusal can show
-/// that the lost messages wouldn't have helped.
+/// that the lost messages wouldn't have helped, or that a candidate that has stopped would have lost anyway.
 pub fn reconsider(sim: &dyn Simulation, attempt: &mut Attempt, candidacy: &Candidacy) {
     let Some((_, defeat)) = &mut attempt.defeat else { return };
     match defeat {
+        Defeat::Unavailable if !sim.node(attempt.node).is_up() => {
+            (*defeat, attempt.faults) = find_defeat(sim, candidacy)
+        }
+        _ if !candidacy.is_open => {}
         Defeat::LostVotes(_) | Defeat::LostMessages(_) => (*defeat, attempt.faults) = find_defeat(sim, candidacy),
         Defeat::StaleLog { .. } => *defeat = stale_log(sim, candidacy).unwrap_or(*defeat),
         Defeat::Refused(voters, reason) => *voters = *voters | refusers(candidacy, reason.0),

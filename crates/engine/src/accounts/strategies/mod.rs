@@ -7,7 +7,7 @@ mod quorum;
 mod ranking;
 mod service;
 
-pub(super) use campaigns::can_still_win;
+pub(super) use campaigns::challenger;
 pub(super) use {quorum::Quorum, ranking::Ranking, service::Service};
 
 use super::algorithms::Rules;
@@ -169,7 +169,10 @@ impl<S: Strategy> FailoverReader<S> {
         if is_new || !now.is_routine() {
             self.phases.update(now, failover);
         }
-        let Some(node) = now.winner.or(survivor) else { return };
+        // A leader that has just resumed can still be deposed by its inbox or its overdue timers.
+        let has_more_steps = now.follows_fault() && sim.next_event_at() == Some(sim.now());
+        let is_waking = |it| has_more_steps && sim.node(it).status_since() == sim.now();
+        let Some(node) = now.winner.or(survivor.filter(|&it| !is_waking(it))) else { return };
         failover.end_stall(sim);
         failover.close_attempts(sim, node);
         let choice = if now.winner.is_none() && failover.has_led_throughout(sim, node) && !failover.is_reunion() {
@@ -186,7 +189,11 @@ impl<S: Strategy> FailoverReader<S> {
 
 impl Moment<'_> {
     fn is_routine(self) -> bool {
-        !self.sim.kernel().changes.role_states && self.step.is_routine(self.sim)
+        !self.sim.kernel().changes.role_states && self.step.is_routine(self.sim) && !self.follows_fault()
+    }
+
+    fn follows_fault(self) -> bool {
+        self.sim.facts().last_fault_at() == self.sim.now()
     }
 
     /// Whether the `last` failover has only just ended, so that a node that missed its result can still undo it.

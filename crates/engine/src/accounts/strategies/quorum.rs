@@ -1,6 +1,6 @@
 //! Raft, Paxos, Zab and custom code. A leader is lost as soon as no connected quorum follows it.
 
-use super::Strategy;
+use super::{Strategy, challenger};
 use crate::accounts::Moment;
 use crate::accounts::blame::quorum::{deposed, deposes_alone, follows, reconfiguration, removal};
 use crate::accounts::blame::{Faults, head_start, orders, revise, tenure_start};
@@ -96,7 +96,8 @@ impl Strategy for Quorum {
         } else if (now.rules.chooses)(sim, now.step).is_some() {
             failover.chosen = Some(Mark::now(sim));
         }
-        let leaders = sim.facts().running_leaders().nodes().filter(|&it| !self.is_outage(sim) && is_sound(sim, it));
+        let is_safe = |it| !self.is_outage(sim) && is_sound(sim, it) && challenger(sim, sim.node(it).term()).is_none();
+        let leaders = sim.facts().running_leaders().nodes().filter(|&it| is_safe(it));
         failover.previous.and(leaders.max_by_key(|&node| sim.facts().followers_of(node).len()))
     }
 

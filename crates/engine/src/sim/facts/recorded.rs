@@ -61,11 +61,11 @@ pub(crate) struct RecordedFacts {
     pub(in crate::sim) availability: Availability,
     pub(in crate::sim) write_outages: Lendable<WriteOutages>,
     pub(in crate::sim) journal: Journal,
-    pub(crate) reader: Option<Box<dyn Reader>>,
+    pub(crate) reader: Lendable<Option<Box<dyn Reader>>>,
     /// Whether the reader wants to see routine steps too.
     pub(in crate::sim) is_reader_attentive: bool,
     /// The reader that the first action has brought in, and whether it wants to see routine steps too.
-    pub(crate) action_reader: Option<Box<dyn Reader>>,
+    pub(crate) action_reader: Lendable<Option<Box<dyn Reader>>>,
     pub(in crate::sim) is_action_reader_attentive: bool,
     elections: Elections,
     candidacies: Candidacies,

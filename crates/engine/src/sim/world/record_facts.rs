@@ -33,10 +33,9 @@ impl<P: Protocol> World<P> {
     fn read_actions(&mut self) {
         let facts = &mut self.kernel.facts;
         let new_reader = ACTION_READER.get().filter(|_| facts.step.is_action() && self.new_reader.is_some());
-        if let Some(mut reader) = facts.action_reader.take().or_else(|| new_reader.map(|new| new())) {
-            self.kernel.facts.is_action_reader_attentive = reader.read(self);
-            self.kernel.facts.action_reader = Some(reader);
-        }
+        let mut reader = facts.action_reader.lend().or_else(|| new_reader.map(|new| new()));
+        self.kernel.facts.is_action_reader_attentive = reader.as_mut().is_some_and(|reader| reader.read(self));
+        self.kernel.facts.action_reader.restore(reader);
     }
 
     /// Each part leaves the kernel for its update, because it reads the rest of the run.
@@ -59,9 +58,9 @@ impl<P: Protocol> World<P> {
             self.kernel.facts.transitions.restore(Some(transitions));
         }
         if let Some(new_reader) = self.new_reader.filter(|_| is_watched) {
-            let mut reader = self.kernel.facts.reader.take().unwrap_or_else(new_reader);
+            let mut reader = self.kernel.facts.reader.lend().unwrap_or_else(new_reader);
             self.kernel.facts.is_reader_attentive = reader.read(self);
-            self.kernel.facts.reader = Some(reader);
+            self.kernel.facts.reader.restore(Some(reader));
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Repairs in the middle of a failover, and reasons that have to be the deciding ones.
 
-use super::helpers::{assert_story, earlier, story};
+use super::helpers::{CLUSTERS, advance_timeouts, assert_story, earlier, story};
 use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
-use conclave_engine::sim::{MILLISECOND, SECOND};
+use conclave_engine::sim::{Fault, MILLISECOND, ResumeOrder, SECOND, Simulation, Target};
 use conclave_text::answers::earlier_accounts;
 use conclave_text::{Topic, describe_event};
 
@@ -250,4 +250,47 @@ fn a_fault_during_the_first_election_is_not_charged_for_the_startup() {
 fn a_reunion_long_after_the_heal_is_not_said_to_be_immediate() {
     let player = play("bully, seed: 7", "at: 5s, isolate: N5; at: 5383ms, heal: true", 7);
     assert_story(&player, &["N5 prevailed right after the leaders met"]);
+}
+
+#[test]
+fn a_resumed_leader_has_kept_the_leadership_only_once_nothing_on_its_way_can_depose_it() {
+    let mut kept = 0;
+    for cluster in CLUSTERS {
+        let mut player = play(cluster, "", 0);
+        advance_timeouts(&mut player, 8);
+        let Some(leader) = player.sim().leader().filter(|_| player.sim().elects_leader()) else { continue };
+        player.apply_action(Fault::Pause(Target::Process(leader)));
+        let stride = player.sim().failover_rules().longest_timeout() / 30;
+        for _ in 0..36 {
+            player.advance(stride);
+            let resumed_at = player.now();
+            player.apply_action(Fault::Resume(Target::Process(leader), ResumeOrder::Random));
+            let has_kept = |sim: &dyn Simulation| sim.accounts().latest_failover().unwrap().is_recovery();
+            let was_told_early = has_kept(player.sim());
+            player.advance(0);
+            if was_told_early || has_kept(player.sim()) {
+                kept += 1;
+                let is_safe = player.sim().node(leader).is_leader() && player.sim().accounts().challenger().is_none();
+                assert!(is_safe, "{cluster}, resumed at {resumed_at}: {}", story(&player));
+            }
+            player.undo_after(1);
+        }
+    }
+    assert!(kept > 100, "{kept}");
+}
+
+#[test]
+fn a_crash_is_blamed_for_a_defeat_only_if_the_voters_would_have_agreed() {
+    let cluster = "raft, first_leader: N1, settings: {election_timeout: [400ms, 500ms]}, network: {latency: 10ms}";
+    let script = |rival| {
+        format!("at: 2s, crash: 1; at: {rival}, timeout_now: 3; at: 2101ms, timeout_now: 4; at: 2105ms, crash: 4")
+    };
+    assert_tells(&play(cluster, &script("2100ms"), 3), &["N4 fell short in term 2", "N3 won term 2"]);
+    assert_tells(&play(cluster, &script("2200ms"), 3), &["crashed N4, so N4 couldn't finish", "N3 won term 3"]);
+}
+
+#[test]
+fn a_write_says_that_it_waited_for_the_isr_to_shrink() {
+    let player = play("kafka", "at: 5s, crash: N2; at: 5200ms, request: x=1", 9);
+    assert_story(&player, &["x=1 committed", "N1 had to wait for the removal of N2 from the ISR."]);
 }

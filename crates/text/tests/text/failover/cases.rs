@@ -156,7 +156,7 @@ fn the_higher_id_prevails_after_a_heal() {
             assert_tells(&player, &["isolated leader N4", "N3 won", "More than one leader can write."]);
             assert_eq!(headline(&words(&player), player.sim()).severity, Severity::SplitBrain);
             player.advance(6 * SECOND);
-            assert_tells(&player, &["healed the network", "\nN4 ", "highest ID", "Two nodes led at once"]);
+            assert_tells(&player, &["healed the network", "\nN4 ", "highest ID", "Two nodes claimed the leadership"]);
             assert_eq!(player.sim().accounts().failovers().len(), 4, "{cluster}, {heal_ms}");
         }
     }

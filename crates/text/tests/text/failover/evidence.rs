@@ -203,7 +203,7 @@ fn the_reason_for_a_silence_comes_from_a_named_fault() {
 fn a_candidate_that_a_higher_term_overtook_did_not_split_the_vote() {
     let script = "at: 1s, drift: 3, rate: +20%; at: 1500ms, slow_disk: 4, time: 40ms;\
         at: 2s, link: {from: leader, to: 1, latency: 400ms}; at: 2050ms, crash: 5";
-    assert_tells(&play("raft", script, 3), &["attempts failed", "N4's higher term overtook N3's"]);
+    assert_tells(&play("raft", script, 3), &["attempts failed", "higher term overtook N3's"]);
 }
 
 #[test]
@@ -251,7 +251,7 @@ fn an_overlap_has_the_same_length_where_it_begins_and_where_it_ends() {
         .iter()
         .map(|it| tell(&words(&player), sim, it).rows.pop().unwrap().with_details())
         .collect();
-    assert!(costs.iter().all(|cost| cost.contains("Two nodes led at once for 71 ms")), "{costs:?}");
+    assert!(costs.iter().all(|cost| cost.contains("Two nodes claimed the leadership for 71 ms")), "{costs:?}");
 }
 
 #[test]

@@ -124,7 +124,7 @@ fn every_round_of_a_reunion_is_counted() {
     let script = "at: 2s, cut: {from: 5, to: 1}; at: 3s, link: {from: 5, to: 4, latency: 200ms}; at: 4s, heal: true";
     assert_tells(
         &play("bully", script, 12),
-        &["Two attempts failed", "N4 won, but", "Two nodes led at once for 130 ms"],
+        &["Two attempts failed", "N4 won, but", "Two nodes claimed the leadership for 130 ms"],
     );
 }
 
@@ -183,5 +183,5 @@ fn an_overlap_is_over_once_the_winner_has_given_way() {
     let player = play("bully", "at: 1s, link: {from: 5, to: 4, latency: 900ms}; at: 1020ms, cut: {from: 5, to: 1}", 6);
     let sim = player.sim();
     let text = full_text(&tell(&words(&player), sim, &sim.accounts().failovers()[1]));
-    assert!(text.contains("Two nodes led at once for 563 ms") && !text.contains("still acts"), "{text}");
+    assert!(text.contains("Two nodes claimed the leadership for 563 ms") && !text.contains("still acts"), "{text}");
 }

@@ -43,7 +43,7 @@ fn heartbeats_that_a_node_had_missed_are_named_only_on_a_link_that_carries_them(
 #[test]
 fn a_slow_clock_that_lets_the_old_leader_outlast_its_lease_is_named() {
     let player = play("lease, first_leader: 3", "at: 2s, drift: 3, rate: -60%; at: 6s, isolate: 3", 20);
-    assert_tells(&player, &["isolated leader N3", "Two nodes led at once", "clock on N3", "ended late"]);
+    assert_tells(&player, &["isolated leader N3", "Two nodes claimed the leadership", "clock on N3", "ended late"]);
     let player = play("lease, first_leader: 3", "at: 2s, drift: 3, rate: -10%; at: 6s, isolate: 3", 20);
     assert!(!full_text(&latest(&player)).contains("clock on N3"), "it still stepped down in time");
 }
@@ -135,5 +135,5 @@ fn a_slow_disk_is_not_blamed_for_a_defeat_that_came_before_any_vote_was_due() {
     let script =
         "at: 2s, link: {from: 1, to: 2, latency: 50ms}; at: 2200ms, crash: 1; at: 2400ms, slow_disk: 2, time: 400ms";
     let player = play("paxos, first_leader: 1", script, 3);
-    assert_tells(&player, &["N2 failed to win ballot 2·N2. N5's higher ballot overtook N2's."]);
+    assert_tells(&player, &["N2 failed to win ballot 2·N2. A higher ballot overtook N2's."]);
 }
