@@ -12,12 +12,14 @@ ${STAGES.map(({ name, tier, description }) => `  ${name.padEnd(15)}${tier.padEnd
 Options:
   --after-quick    leave out the quick stages, because make test has just passed
   --skip-long      leave out the long stage and its build
+  --deadline=N     start no further part of the chromium stage after N seconds
   --require-tools  fail a stage whose tool is missing, instead of skipping it
   --list           print the selected stages without running them
 
 Set CHROMIUM=PATH to choose the browser. To run single browser tests after make build: npx playwright test -c tests --project=app NAME`;
 
 const OPTIONS = ["--after-quick", "--skip-long", "--require-tools", "--list"];
+const DEADLINE = /^--deadline=(-?\d+)$/;
 const LONG_STAGES = ["long-build", "long"];
 
 const args = process.argv.slice(2);
@@ -26,7 +28,7 @@ if (args.includes("--help") || args.includes("-h")) {
   process.exit(0);
 }
 
-const names = args.filter((arg) => !OPTIONS.includes(arg));
+const names = args.filter((arg) => !OPTIONS.includes(arg) && !DEADLINE.test(arg));
 let stages;
 try {
   stages = selectStages(STAGES, names.length > 0 ? names : ["--quick"]);
@@ -46,6 +48,7 @@ if (args.includes("--list")) {
 const results = await runStages(stages, {
   print: (text) => process.stdout.write(text),
   requireTools: args.includes("--require-tools"),
+  deadline: Number(args.map((arg) => DEADLINE.exec(arg)?.[1]).find(Boolean) ?? Infinity),
 });
 console.log(summary(results, process.uptime()));
 process.exitCode = results.some(({ failed }) => failed > 0) ? 1 : 0;

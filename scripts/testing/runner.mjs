@@ -13,6 +13,7 @@ import { stripVTControlCharacters } from "node:util";
  * @property {string[]} [needs] Earlier stages that must pass first.
  * @property {boolean} [background] Run alongside the following stages, until one of them needs this one.
  * @property {boolean} [startsAlone] Wait for all background stages, whether or not they pass.
+ * @property {boolean} [yieldsToDeadline] Skip the commands that would start after the `deadline`, except the first.
  * @property {() => string | undefined} [missingTool] Names a tool that the stage needs and this machine lacks.
  * @property {boolean} [optional] A missing tool skips this stage even with `requireTools`.
  */
@@ -21,6 +22,7 @@ import { stripVTControlCharacters } from "node:util";
  * @typedef {object} Options
  * @property {(text: string) => void} print
  * @property {boolean} [requireTools] A missing tool fails its stage instead of skipping it.
+ * @property {number} [deadline] In seconds since this process started.
  */
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Counts */
@@ -93,14 +95,19 @@ function execute([program, ...args], env, print) {
  * @param {Options} options
  * @returns {Promise<Counts & { notes: string[] }>}
  */
-async function runStage(stage, prerequisites, { print, requireTools }) {
+async function runStage(stage, prerequisites, { print, requireTools, deadline = Infinity }) {
   const blocker = prerequisites.find(({ passed, failed }) => failed > 0 || passed === 0);
   if (blocker) return skip(`${blocker.name} did not pass`);
   const tool = stage.missingTool?.();
   if (tool) return (requireTools && !stage.optional ? failure : skip)(`${tool} is not installed`);
 
   const total = { passed: 0, failed: 0, skipped: 0, notes: /** @type {string[]} */ ([]) };
-  for (const command of stage.commands) {
+  for (const [index, command] of stage.commands.entries()) {
+    if (stage.yieldsToDeadline && index > 0 && process.uptime() > deadline) {
+      total.skipped += 1;
+      total.notes.push(`SKIPPED for lack of time: ${command.join(" ")}`);
+      continue;
+    }
     const { ok, output } = await execute(command, stage.env, print);
     const counts = stage.runsTests ? countTests(output) : { passed: Number(ok), failed: 0, skipped: 0 };
     // A crash, a compile error or a filter that matches nothing reports no failed test, but must still fail the stage.

@@ -21,6 +21,9 @@ const UNOPTIMIZED = ["--config", "profile.dev.package.conclave-engine.opt-level=
 /** Chromium without its user interface takes a fifth less CPU time. */
 const HEADLESS_SHELL = { CHROMIUM: process.env.CHROMIUM || findProgram("chromium-headless-shell") };
 
+/** Each part takes at most 11 minutes on a slow machine. */
+const CHROMIUM_PARTS = 8;
+
 /** Clippy yields to the release build, which runs beside it and delays the browser tests. */
 const clippy = (/** @type {string[]} */ ...args) => [
   "nice",
@@ -191,16 +194,6 @@ export const STAGES = [
     runsTests: true,
   },
   {
-    name: "chromium",
-    tier: "full",
-    description: "the other browser tests, on the release build",
-    needs: ["release-build", "cli"],
-    startsAlone: true,
-    commands: [playwright("--project=app", "--grep-invert", "journeys.spec")],
-    env: HEADLESS_SHELL,
-    runsTests: true,
-  },
-  {
     name: "firefox",
     tier: "full",
     description: "smoke tests in Firefox",
@@ -219,6 +212,25 @@ export const STAGES = [
     commands: [["node", "tests/browser/webkit.mjs"]],
     runsTests: true,
     missingTool: () => firstMissing("WebKitWebDriver", "Xvfb"),
+  },
+  {
+    name: "chromium",
+    tier: "full",
+    description: "the other browser tests, on the release build",
+    needs: ["release-build", "cli"],
+    startsAlone: true,
+    commands: Array.from({ length: CHROMIUM_PARTS }, (_, index) =>
+      playwright(
+        "--project=app",
+        "--grep-invert",
+        "journeys.spec",
+        `--shard=${index + 1}/${CHROMIUM_PARTS}`,
+        `--output=test-output/part-${index + 1}`,
+      ),
+    ),
+    yieldsToDeadline: true,
+    env: HEADLESS_SHELL,
+    runsTests: true,
   },
   {
     name: "cargo-install",

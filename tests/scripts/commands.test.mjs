@@ -41,12 +41,20 @@ test("CI and FULL=1 run the stages of make test, and then each remaining stage o
   assert.deepEqual(linesOf(t, "make test FULL=1"), FULL_SUITE);
 });
 
-test("on a slow machine, CI skips only the long stage and says so, unless it is asked for all stages", (t) => {
+test("on a slow machine, CI skips the long stage and says so, unless it is asked for all stages", (t) => {
   const lines = linesOf(t, `${AFTER_AN_HOUR} .ci/run`);
   assert.match(lines.pop(), /^SKIPPED: the long stage/);
   assert.deepEqual(lines, BEFORE_LONG);
   assert.deepEqual(linesOf(t, `${AFTER_AN_HOUR} .ci/run --all`), [...BEFORE_LONG, ...LONG]);
   assert.equal(run(t, ".ci/run --al", LIST_STAGES).status, 2);
+});
+
+test("CI's deadline for the browser tests counts from its own start, unless it is asked for all stages", (t) => {
+  const outputOf = (command) =>
+    run(t, `${AFTER_AN_HOUR} ${command}`, { ...LIST_STAGES, "scripts/test.sh": 'echo "$@"' }).stdout;
+  const seconds = Number(outputOf(".ci/run").match(/--deadline=(\d+)/)[1]);
+  assert.ok(seconds > 0 && seconds <= 13 * 60, `${seconds}`);
+  assert.doesNotMatch(outputOf(".ci/run --all"), /--deadline/);
 });
 
 test("CI fails if a later stage fails", (t) => {

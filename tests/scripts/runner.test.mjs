@@ -28,6 +28,16 @@ test("continues after a failure", async () => {
   );
 });
 
+test("after the deadline, names the commands that it skips, and still reports failures", async () => {
+  const stages = [
+    stage("a", [["false"], ["echo", "late"]], { yieldsToDeadline: true }),
+    stage("b", [["true"], ["true"]]),
+  ];
+  const reportBy = async (deadline) => summary(await runStages(stages, { print() {}, deadline }), 0);
+  assert.match(await reportBy(0), /SKIPPED for lack of time: echo late\n2 passed, 1 failed, 1 skipped$/);
+  assert.match(await reportBy(process.uptime() + 3600), /\n3 passed, 1 failed, 0 skipped$/);
+});
+
 test("names the tests that failed", async () => {
   const command = prints("test raft::votes ... FAILED\ntest result: FAILED. 3 passed; 1 failed", 1);
   assert.match(
