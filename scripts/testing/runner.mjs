@@ -13,7 +13,7 @@ import { stripVTControlCharacters } from "node:util";
  * @property {string[]} [needs] Earlier stages that must pass first.
  * @property {boolean} [background] Run alongside the following stages, until one of them needs this one.
  * @property {boolean} [startsAlone] Wait for all background stages, whether or not they pass.
- * @property {boolean} [yieldsToDeadline] Skip the commands that would start after the `deadline`, except the first.
+ * @property {boolean} [yieldsToDeadline] Skip the commands that would start after the `deadline`.
  * @property {() => string | undefined} [missingTool] Names a tool that the stage needs and this machine lacks.
  * @property {boolean} [optional] A missing tool skips this stage even with `requireTools`.
  */
@@ -102,8 +102,8 @@ async function runStage(stage, prerequisites, { print, requireTools, deadline = 
   if (tool) return (requireTools && !stage.optional ? failure : skip)(`${tool} is not installed`);
 
   const total = { passed: 0, failed: 0, skipped: 0, notes: /** @type {string[]} */ ([]) };
-  for (const [index, command] of stage.commands.entries()) {
-    if (stage.yieldsToDeadline && index > 0 && process.uptime() > deadline) {
+  for (const command of stage.commands) {
+    if (stage.yieldsToDeadline && process.uptime() > deadline) {
       total.skipped += 1;
       total.notes.push(`SKIPPED for lack of time: ${command.join(" ")}`);
       continue;

@@ -28,14 +28,11 @@ test("continues after a failure", async () => {
   );
 });
 
-test("after the deadline, names the commands that it skips, and still reports failures", async () => {
-  const stages = [
-    stage("a", [["false"], ["echo", "late"]], { yieldsToDeadline: true }),
-    stage("b", [["true"], ["true"]]),
-  ];
+test("after the deadline, skips only the commands that yield to it, and names them", async () => {
+  const stages = [stage("a", [["echo", "late"]], { yieldsToDeadline: true }), stage("b", [["false"], ["true"]])];
   const reportBy = async (deadline) => summary(await runStages(stages, { print() {}, deadline }), 0);
-  assert.match(await reportBy(0), /SKIPPED for lack of time: echo late\n2 passed, 1 failed, 1 skipped$/);
-  assert.match(await reportBy(process.uptime() + 3600), /\n3 passed, 1 failed, 0 skipped$/);
+  assert.match(await reportBy(0), /SKIPPED for lack of time: echo late\n.*\n1 passed, 1 failed, 1 skipped$/);
+  assert.match(await reportBy(process.uptime() + 3600), /\n2 passed, 1 failed, 0 skipped$/);
 });
 
 test("names the tests that failed", async () => {
