@@ -109,6 +109,23 @@ test("the way to a distant time shows its progress, and Cancel stops both runs",
   await expect(right).toHaveAttribute("aria-valuenow", await left.getAttribute("aria-valuenow"));
 });
 
+test("Next stops at the nearest change on either side, and quick presses each count", async ({ page }) => {
+  const { compare, controls } = await openCompare(page, "lease+raft/none?t=5000");
+  await compare.crash.click();
+  const button = (name) => page.locator(".timeline-bar").getByRole("button", { name });
+  const stops = [5000];
+  for (let presses = 0; presses < 3; presses++) {
+    await button("Next change").click();
+    await controls.expectTime().toBeGreaterThan(stops.at(-1));
+    stops.push(await controls.time());
+  }
+  // Raft reacts long before the lease runs out.
+  expect(stops[1]).toBeGreaterThan(5100);
+  expect(stops[3]).toBeLessThan(6000);
+  await button("Previous change").evaluate((previous) => [previous.click(), previous.click()]);
+  await controls.expectTime().toBe(stops[1]);
+});
+
 test("playback fast-forwards through idle time until both sides have a new leader", async ({ page }) => {
   const { compare, controls } = await openCompare(page, "raft+lease/none?t=3000");
   await compare.crash.click();
