@@ -21,7 +21,7 @@ const UNOPTIMIZED = ["--config", "profile.dev.package.conclave-engine.opt-level=
 /** Chromium without its user interface takes a fifth less CPU time. */
 const HEADLESS_SHELL = { CHROMIUM: process.env.CHROMIUM || findProgram("chromium-headless-shell") };
 
-/** Each part takes at most 11 minutes on a slow machine. */
+/** The last part that starts before the deadline must still end within the time limit of CI. */
 const CHROMIUM_PARTS = 8;
 
 /** Clippy yields to the release build, which runs beside it and delays the browser tests. */
