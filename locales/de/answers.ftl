@@ -35,7 +35,7 @@ answer-result-failover =
        *[takeover] übernahm
     }
 answer-result-survived = { $leader } machte weiter.
-answer-result-still-blocked = Schreiben blieb blockiert.
+answer-result-blocked = Schreiben war blockiert.
 answer-result-stall =
     { $has_resumed ->
         [true] Das Schreiben stockte vorübergehend.
@@ -76,12 +76,12 @@ answer-carries-on-with =
         [true] machte
        *[false] macht
     } mit { $has } von { $total } weiter
-answer-still-blocked =
+answer-blocked =
     Schreiben { $past ->
         [true] war
        *[false] ist
-    } weiterhin blockiert
-answer-during-failover = Der Failover von { $leader } hatte schon begonnen.
+    } blockiert
+answer-during-failover = Ein Failover hatte schon begonnen.
 answer-just-won = { $node } hatte gerade gewonnen
 answer-group =
     { $is_enough ->

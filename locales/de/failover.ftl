@@ -48,7 +48,7 @@ failover-origin-takeover = der Übernahme durch { $node }
 failover-origin-wait = Beginn der Wartezeit ({ $node })
 failover-origin-reunion = dem Kontakt der Leader
 failover-origin-detection = der Erkennung ({ $node })
-failover-origin-loss = der Absetzung von { $leader }
+failover-origin-start = dem Beginn des Failovers
 failover-origin-action =
     { $id ->
         [crash] dem Absturz
@@ -78,7 +78,6 @@ failover-origin-last =
 failover-outcome = { $node } übernahm { $after }
 failover-outcome-first = { $node } wurde { $after } der erste Leader
 failover-outcome-again = { $node } führt { $after } wieder
-failover-outcome-revoked = { $node } beanspruchte die Führung zu spät
 failover-outcome-reunited = { $node } setzte sich { $after } durch
 
 ## What broke
@@ -134,7 +133,7 @@ failover-problem-former-rival = { $rival } führte nicht mehr, aber seine alten 
 failover-problem-handover =
     { $has_successor ->
         [true] Es war eine geplante Übergabe.
-       *[false] { $leader } hatte keinen Nachfolger für eine Übergabe.
+       *[false] Kein Nachfolger stand bereit.
     }
 failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung von { $leader }.
 failover-problem-forced = { $leader } lief noch, aber das löste eine Wahl aus.
@@ -272,11 +271,11 @@ failover-awaits-silence = Die letzten Nachrichten von { $leader } sind noch zu d
 
 failover-attempts-failed = { $count } Versuche scheiterten
 failover-failed-to-win = { $node } scheiterte in { $term }
-failover-never-took-over =
+failover-lost-turn =
     { $node } { $service ->
         [queue] war als Nächster an der Reihe
        *[other] wurde bestimmt
-    }, übernahm aber nie
+    }, verlor diese Chance aber
 failover-led-briefly = Der Sieg von { $node } hielt nicht
 failover-election-restarted = Die Wahl musste neu beginnen
 failover-blocked = { $time } lang war keine Übernahme möglich
@@ -333,7 +332,11 @@ failover-defeat-outvoted = für { $nodes } reichte es{ $in_term } nicht, weil zu
 failover-defeat-split = { $rivals } teilten sich{ $in_term } die Stimmen, sodass niemand { $needed } bekam
 failover-defeat-preempted = { $node } wurde überholt ({ $term_word } zu niedrig)
 failover-defeat-all-preempted = { $nodes } wurden überholt ({ $term_word } zu niedrig)
-failover-defeat-refused = { $node } bekam von { $voters } eine Absage: { $reason }
+failover-defeat-refused =
+    { $node } fragte an, aber { $voters } { $count ->
+        [one] lehnte ab
+       *[other] lehnten jeweils ab
+    }: { $reason }
 failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
 failover-defeat-unseated =
     { $has_terms ->
@@ -451,7 +454,11 @@ failover-won-term =
 failover-kept = { $node } behielt die Führung
 failover-resumed-leading = { $node } führte wieder
 failover-chosen = { $node } wurde bestimmt
-failover-undecided = Noch kein Gewinner
+failover-undecided =
+    { $is_reunion ->
+        [true] Noch nicht geklärt
+       *[false] Noch kein Gewinner
+    }
 failover-choice-repaired = { $faults }, bevor ein anderer Knoten übernahm.
 failover-choice-recovered = Inzwischen übernahm kein anderer Knoten.
 failover-choice-failsafe = Der Failsafe-Modus hielt den Knoten am Laufen, weil ihm alle Mitglieder antworteten.
@@ -495,7 +502,6 @@ failover-choice-appointed =
         [requested] Er war synchron, also folgte der Controller der Anfrage.
        *[first_in_sync] Von den In-Sync-Replikas (ISR) stand er in der Replikatliste der Partition vorn.
     }
-failover-choice-revoked = Der Controller hatte diese Ernennung schon widerrufen, als die Nachricht ankam.
 failover-choice-synchronous = Er war der synchrone Standby.
 failover-choice-kept-key =
     { $was_reset ->
@@ -539,7 +545,7 @@ failover-absence =
 failover-progress-turn =
     { $is_available ->
         [true] { $node } weiß es noch nicht.
-       *[false] { $node } ist nicht verfügbar und muss erst ausscheiden.
+       *[false] { $node } ist nicht verfügbar und muss womöglich erst ausscheiden.
     }
 failover-progress-persisting = { $node } hat genug Stimmen, aber seine eigene zählt erst, wenn sie auf der Festplatte steht.
 failover-progress-synchronizing = { $node } ist gewählt und muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
@@ -670,6 +676,7 @@ failover-phase =
         [announcement] Erster Heartbeat
         [takeover] Übernahme
         [election] Wahl
+        [unnoticed] Unbemerkt
        *[detection] Noch unbemerkt
     }
 failover-lingering = { $node } hält sich noch für den Leader

@@ -37,7 +37,7 @@ answer-result-failover =
        *[takeover] took over
     }
 answer-result-survived = { $leader } carried on.
-answer-result-still-blocked = Writes stayed blocked.
+answer-result-blocked = Writes were blocked.
 answer-result-stall =
     { $has_resumed ->
         [true] Writes stalled, then resumed.
@@ -78,12 +78,12 @@ answer-carries-on-with =
         [true] carried
        *[false] carries
     } on with { $has } of { $total }
-answer-still-blocked =
+answer-blocked =
     Writes { $past ->
         [true] were
        *[false] are
-    } still blocked
-answer-during-failover = { $leader }'s failover had already begun.
+    } blocked
+answer-during-failover = A failover had already begun.
 answer-just-won = { $node } had just won
 answer-group =
     { $is_enough ->

@@ -48,7 +48,7 @@ failover-origin-takeover = { $node }'s takeover
 failover-origin-wait = { $node } began to wait
 failover-origin-reunion = the leaders met
 failover-origin-detection = { $node } noticed
-failover-origin-loss = { $leader } was deposed
+failover-origin-start = the failover began
 failover-origin-action =
     { $id ->
         [crash] the crash
@@ -78,7 +78,6 @@ failover-origin-last =
 failover-outcome = { $node } took over { $after }
 failover-outcome-first = { $node } became the first leader { $after }
 failover-outcome-again = { $node } leads again { $after }
-failover-outcome-revoked = { $node } claimed the leadership too late
 failover-outcome-reunited = { $node } prevailed { $after }
 
 ## What broke
@@ -134,7 +133,7 @@ failover-problem-former-rival = { $rival } had stopped leading, but its old mess
 failover-problem-handover =
     { $has_successor ->
         [true] This was a planned handover.
-       *[false] { $leader } had no successor to hand over to.
+       *[false] No successor was ready to take over.
     }
 failover-problem-reconfigured = The new membership interrupted { $leader }'s leadership.
 failover-problem-forced = { $leader } was still running, but that started an election.
@@ -272,11 +271,11 @@ failover-awaits-silence = { $leader }'s last messages are still on their way to 
 
 failover-attempts-failed = { $count } attempts failed
 failover-failed-to-win = { $node } failed to win { $term }
-failover-never-took-over =
+failover-lost-turn =
     { $node } { $service ->
         [queue] was next in line
        *[other] was chosen
-    }, but never took over
+    }, but lost its turn
 failover-led-briefly = { $node }'s win didn't last
 failover-election-restarted = The election had to start again
 failover-blocked = No takeover was possible for { $time }
@@ -333,7 +332,11 @@ failover-defeat-outvoted = { $nodes } fell short{ $in_term }, because too many v
 failover-defeat-split = { $rivals } split the vote{ $in_term }, so no candidate got { $needed }
 failover-defeat-preempted = a higher { $term_word } overtook { $node }'s
 failover-defeat-all-preempted = { $nodes } were each overtaken by a higher { $term_word }
-failover-defeat-refused = { $voters } refused { $node }: { $reason }
+failover-defeat-refused =
+    { $node } asked, but { $voters } { $count ->
+        [one] refused
+       *[other] each refused
+    }: { $reason }
 failover-defeat-unfinished = { $node } gave up waiting for the election to finish
 failover-defeat-unseated =
     { $has_terms ->
@@ -451,7 +454,11 @@ failover-won-term =
 failover-kept = { $node } kept the leadership
 failover-resumed-leading = { $node } resumed leading
 failover-chosen = { $node } was chosen
-failover-undecided = No winner yet
+failover-undecided =
+    { $is_reunion ->
+        [true] Not settled yet
+       *[false] No winner yet
+    }
 failover-choice-repaired = { $faults } before another node took over.
 failover-choice-recovered = No other node took over in the meantime.
 failover-choice-failsafe = Failsafe mode kept it running, because every member answered it.
@@ -495,7 +502,6 @@ failover-choice-appointed =
         [requested] It was in sync, so the controller granted the request.
        *[first_in_sync] Of the in-sync replicas (ISR), it came first in the partition's replica list.
     }
-failover-choice-revoked = The controller had already revoked that appointment when the news arrived.
 failover-choice-synchronous = It was the synchronous standby.
 failover-choice-kept-key =
     { $was_reset ->
@@ -539,7 +545,7 @@ failover-absence =
 failover-progress-turn =
     { $is_available ->
         [true] { $node } doesn't know yet that it won.
-       *[false] { $node } is unavailable, and has to time out too.
+       *[false] { $node } is unavailable, and may have to time out too.
     }
 failover-progress-persisting = { $node } has enough votes, but its own counts only once it is on disk.
 failover-progress-synchronizing = { $node } won the vote, and must bring a quorum up to date before it may lead.
@@ -670,6 +676,7 @@ failover-phase =
         [announcement] First heartbeat
         [takeover] Takeover
         [election] Election
+        [unnoticed] Unnoticed
        *[detection] Not noticed yet
     }
 failover-lingering = { $node } still thinks it leads

@@ -91,7 +91,7 @@ fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
 
 /// Such as "N4 took over".
 pub(super) fn failover_result(failover: &Failover) -> String {
-    let Some(win) = &failover.win else { return t!("failover-undecided").into() };
+    let Some(win) = &failover.win else { return t!("failover-undecided", is_reunion = failover.is_reunion()) };
     let result = match failover.previous {
         None => "first",
         _ if failover.is_recovery() || win.was_leading && win.has_led_throughout => "kept",

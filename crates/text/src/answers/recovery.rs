@@ -74,6 +74,8 @@ impl Teller<'_> {
             t!("answer-came-back", node, again = led_last.is_some_and(|it| it.process == node))
         } else if let Some(leader) = self.undisputed_leader(recovery) {
             t!("answer-carries-on", past = self.past, leader)
+        } else if let Some(leader) = self.disputed_leader(recovery) {
+            t!("answer-still-leads", past = !recovery.is_open(), leader)
         } else if !pending.is_empty() {
             t!(
                 "answer-not-back-yet",
@@ -98,7 +100,16 @@ impl Teller<'_> {
     }
 
     fn leader_of(&self, recovery: &Recovery) -> Option<ProcessId> {
-        self.account.situation.leader.or(recovery.leader.map(|(leader, _)| leader))
+        let failover = self.sim.accounts().latest_failover().filter(|_| recovery.is_open());
+        // Until a node notices, the old leader is still the one to find.
+        let likely = failover.and_then(|it| it.winner().or(it.previous.filter(|_| it.detection.is_none())));
+        let likely = likely.filter(|&it| self.sim.node(it).is_leader() && self.sim.node(it).is_up());
+        self.account.situation.leader.or(recovery.leader.map(|(leader, _)| leader)).or(likely)
+    }
+
+    /// One of the nodes that still leads, and that no other has replaced yet.
+    fn disputed_leader(&self, recovery: &Recovery) -> Option<ProcessId> {
+        (recovery.leading & recovery.pending()).nodes().find(|&it| self.leader_of(recovery).is_none_or(|one| one == it))
     }
 
     /// That one of the nodes has won, or has kept its leadership.
@@ -206,16 +217,13 @@ impl Teller<'_> {
         if let Some(mark) = recovery.ended {
             return Some(Row::new(RowKind::Result, Some(mark), t!("answer-interrupted", nodes), Vec::new()));
         }
-        let leader = self.leader_of(recovery);
-        if let Some(leader) =
-            recovery.leading.nodes().find(|&it| leader.is_none_or(|other| other == it) && pending.contains(it))
-        {
+        if let Some(leader) = self.disputed_leader(recovery) {
             return Some(waiting_row(
                 t!("answer-awaits-effect").into(),
                 t!("answer-may-depose", is_command = false, leader),
             ));
         }
-        let Some(leader) = leader else {
+        let Some(leader) = self.leader_of(recovery) else {
             return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes,)));
         };
         let cut_off = pending & self.account.situation.unreached;

@@ -2,7 +2,7 @@
 
 use super::earlier::failover_result;
 use super::{Teller, Told, waiting_row};
-use crate::failover::{Row, RowKind, cost_row, result_row, service_name, was_leader};
+use crate::failover::{Row, RowKind, damage_row, result_row, service_name, was_leader};
 use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
@@ -22,9 +22,9 @@ impl Teller<'_> {
         let mark = watch.settled.or(watch.challenge.map(|it| it.mark)).unwrap_or(self.account.began);
         let title = match situation.basis {
             _ if situation.can_commit == Some(false) => {
-                let title = t!("answer-still-blocked", past = self.past);
+                let title = t!("answer-blocked", past = self.past);
                 rows.push(Row::new(RowKind::Result, Some(mark), title, Vec::new()));
-                return Told { title: None, result: t!("answer-result-still-blocked").into(), rows };
+                return Told { title: None, result: t!("answer-result-blocked").into(), rows };
             }
             _ if watch.settled.is_none() => t!("answer-still-leads", leader, past = watch.is_over),
             Basis::Majority { has, total, .. } if has < total => {
@@ -46,7 +46,7 @@ impl Teller<'_> {
 
     /// Single-decree Paxos has no leader to lose, and a `failover` has lost it already.
     fn tell_leaderless(&self, failover: Option<&Failover>) -> Told {
-        let context = failover.and_then(|it| it.previous).map(|leader| t!("answer-during-failover", leader));
+        let context = failover.and_then(|it| it.previous).map(|_| t!("answer-during-failover").into());
         let (result, row) = match (failover.or(self.sim.accounts().latest_failover()), self.account.situation.basis) {
             (Some(failover), _) => (failover_result(failover), self.failover_row(failover)),
             (None, Basis::Majority { has, needs, total }) => {
@@ -56,12 +56,11 @@ impl Teller<'_> {
             }
             (None, _) => (String::new(), None),
         };
-        let cost =
-            failover.filter(|it| it.previous.is_some()).and_then(|failover| cost_row(self.words, self.sim, failover));
+        let damage = failover.and_then(|failover| damage_row(self.words, self.sim, failover));
         Told {
             title: failover.and_then(Failover::winner).map(|_| result.clone()),
             result: result + ".",
-            rows: [self.action_row(context.unwrap_or_default())].into_iter().chain(row).chain(cost).collect(),
+            rows: [self.action_row(context.unwrap_or_default())].into_iter().chain(row).chain(damage).collect(),
         }
     }
 

@@ -18,7 +18,7 @@ enum Fate {
     Lost,
     Refused,
     Discarded,
-    /// The leader that has it can't get it committed now.
+    /// It can't commit unless something is repaired.
     Blocked,
     Pending,
     Unknown,
@@ -78,11 +78,15 @@ impl Teller<'_> {
             let mut copies = self.sim.messages_in_flight().filter(|flight| flight.sent_at == trail.sent.at);
             copies.any(|it| it.message.from == leader && !self.sim.network().is_linked(leader, it.message.to))
         };
+        // Any node that gets a copy, and could be elected, may yet commit the write.
         let is_stuck = |leader| {
-            self.sim.node(leader).is_leader()
+            let (node, holders) = (self.sim.node(leader), trail.holders());
+            node.is_up()
+                && node.is_leader()
                 && !is_spreading(leader)
                 && !self.sim.facts().confirming_leaders().contains(leader)
-                && (trail.rule != Some(CommitRule::Majority) || trail.holders().len() < trail.quorum.0)
+                && !(holders | node.connected_nodes()).nodes().any(|it| self.sim.facts().can_compete(it))
+                && (trail.rule != Some(CommitRule::Majority) || holders.len() < trail.quorum.0)
         };
         match trail.status(self.sim) {
             ClientStatus::Lost => Fate::Lost,

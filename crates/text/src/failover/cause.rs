@@ -56,8 +56,8 @@ impl Teller<'_> {
                 .detection
                 .is_some_and(|it| it.process == process && matches!(it.means, Means::ConnectionClosed(_)))
         };
-        let is_forced =
-            self.failover.cause.faults.all().iter().any(|it| matches!(it.action.fault, Fault::TimeoutNow(_)));
+        let has_fault =
+            |fits: fn(&Fault) -> bool| self.failover.cause.faults.all().iter().any(|it| fits(&it.action.fault));
         match self.failover.cause.problem {
             Problem::Startup => t!("failover-problem-startup").into(),
             Problem::Crashed | Problem::Paused => t!("failover-problem-stopped", service, leader),
@@ -69,8 +69,9 @@ impl Teller<'_> {
                 t!("failover-problem-rival", leader, rival, is_repair = self.failover.counts_from_fault())
             }
             Problem::FormerRival(rival) => t!("failover-problem-former-rival", leader, rival),
-            Problem::Handover if !is_forced => {
-                t!("failover-problem-handover", leader, has_successor = self.failover.stalls.is_empty())
+            Problem::Handover if !has_fault(|it| matches!(it, Fault::TimeoutNow(_))) => {
+                let is_arranged = self.sim.has_service() || has_fault(|it| matches!(it, Fault::Transfer { .. }));
+                t!("failover-problem-handover", has_successor = is_arranged && self.failover.stalls.is_empty())
             }
             Problem::Reconfigured => t!("failover-problem-reconfigured", leader),
             Problem::Forced(_) | Problem::Handover => t!("failover-problem-forced", leader),

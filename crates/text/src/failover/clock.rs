@@ -52,7 +52,7 @@ impl Teller<'_> {
             Some(it) if it.mark.at == since.at && !self.has_noticed_itself() => {
                 t!("failover-origin-detection", node = self.name(it.process))
             }
-            _ => t!("failover-origin-loss", leader = self.old_leader()),
+            _ => t!("failover-origin-start").into(),
         })
     }
 }

@@ -119,6 +119,7 @@ impl Teller<'_> {
             facts.add(CostFact::Damage, cost.corruption.iter().flat_map(|write| describe_damage(self.sim, write)));
         }
         let has_rival = cost.lingering.is_some_and(|old| old.until.is_none())
+            || cost.ended_overlap.is_some_and(|it| it.until.is_none() && self.failover.ended.is_some())
             || self.failover.other_winners.iter().any(|other| self.sim.node(other.node).is_leader());
         if has_rival && self.sim.facts().has_split_brain() {
             facts.add(CostFact::SplitBrain, [t!("failover-cost-split-brain").into()]);
@@ -220,7 +221,7 @@ impl Teller<'_> {
             Some(first) => {
                 let rounds =
                     self.sim.facts().overlaps().all().iter().filter(|it| (first.from..=end).contains(&it.from));
-                rounds.map(|it| printed_span(it.from, it.until.unwrap_or(self.sim.now()))).sum()
+                rounds.map(|it| Some(printed_span(it.from, it.until?))).sum::<Option<Micros>>()?
             }
             None => lingered().map(|(from, until)| printed_span(from, until))?,
         };

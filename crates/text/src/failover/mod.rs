@@ -20,7 +20,7 @@ use crate::formatting::join_sentences;
 use crate::lookup::Words;
 use crate::names::Names;
 use crate::t;
-use conclave_engine::accounts::failover::{Choice, Failover, Faults, Mark, Means};
+use conclave_engine::accounts::failover::{Failover, Faults, Mark, Means};
 use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
 pub(crate) use faults::{FaultNamer, was_leader};
 pub(crate) use messages::{describe_kinds, messages_row};
@@ -197,9 +197,9 @@ pub(crate) fn result_row(words: &Words, sim: &dyn Simulation, failover: &Failove
     teller.win().or_else(|| teller.missing()).or_else(|| teller.progress())
 }
 
-/// The gravest cost of a failover, once it is known.
-pub(crate) fn cost_row(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
-    Teller { words, sim, failover, service: service_kind(sim) }.cost_rows().into_iter().next()
+/// The data that a failover has lost or put at risk. Its other costs count from its own cause, so only its own rows tell them.
+pub(crate) fn damage_row(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
+    Teller { words, sim, failover, service: service_kind(sim) }.cost_rows().into_iter().find(|row| row.is_alarming)
 }
 
 /// The catalogs' selector for what keeps track of the leader.
@@ -235,7 +235,6 @@ impl Teller<'_> {
             self.failover.detection.is_some_and(|it| it.process != node || matches!(it.means, Means::LowerRival(_)));
         Some(match self.failover.previous {
             None => t!("failover-outcome-first", node, after),
-            _ if win.choice == Choice::Revoked => t!("failover-outcome-revoked", node),
             _ if self.failover.is_recovery() => t!("failover-kept", node),
             _ if self.failover.is_reunion() && has_held_out && win.was_leading => {
                 t!("failover-outcome-reunited", node, after)

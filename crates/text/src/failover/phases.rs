@@ -31,7 +31,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
         None => match failover.cause.problem {
             Problem::Startup | Problem::Rival(_) | Problem::Handover => false,
             Problem::Crashed if sim.notices_crashes() && !sim.has_service() => false,
-            _ => failover.win.is_none(),
+            _ => failover.win.is_none() && !may_avert_expiry(sim, failover),
         },
     };
     let phase = match kind {
@@ -39,6 +39,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
         PhaseKind::Detection if has_timeout && sim.has_service() => "expiry",
         PhaseKind::Detection if has_timeout => "timeout",
         PhaseKind::Detection if failover.previous.is_none() => "startup",
+        PhaseKind::Detection if failover.win.is_some() => "unnoticed",
         PhaseKind::Poll if matches!(sim.service_record(), Some(CoordinationState::Queue { .. })) => "tick",
         PhaseKind::StillLeading if has_other_leaders(sim, failover) => "led",
         PhaseKind::Unanswered(_) if sim.replication().is_some() && failover.waits.iter().any(|it| it.kind == kind) => {
@@ -54,6 +55,13 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
     };
     let nodes = if let PhaseKind::Unanswered(nodes) = kind { format_node_set(nodes) } else { String::new() };
     with_names(sim, t!("failover-phase", phase, nodes))
+}
+
+/// Whether the leader's lease or session may never expire, because it was told to give that up or is back in time.
+pub(super) fn may_avert_expiry(sim: &dyn Simulation, failover: &Failover) -> bool {
+    let is_back = failover.previous.map(|it| sim.node(it)).is_some_and(|it| it.is_up() && it.reaches_service());
+    let has_command = failover.cause.faults.all().iter().any(|it| it.action.fault.is_admin_command());
+    sim.has_service() && (has_command || is_back && failover.cause.problem != Problem::Crashed)
 }
 
 /// Whether any leadership during the failover may belong to another tenure than the lost one.

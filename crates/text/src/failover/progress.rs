@@ -1,5 +1,6 @@
 //! The last row of a failover that has no winner yet. It says what the nodes are doing or waiting for.
 
+use super::phases::may_avert_expiry;
 use super::{Counter, Row, RowKind, Teller, phase_name};
 use crate::formatting::format_duration;
 use crate::inspector::joint_tally;
@@ -10,7 +11,8 @@ impl Teller<'_> {
     pub(super) fn progress(&self) -> Option<Row> {
         let failover = self.failover;
         let activity = self.sim.accounts().activity(failover)?;
-        let undecided = |text| Row::new(RowKind::Win, None, t!("failover-undecided").into(), vec![text]);
+        let title = t!("failover-undecided", is_reunion = failover.is_reunion());
+        let undecided = |text| Row::new(RowKind::Win, None, title, vec![text]);
         let row = match activity {
             Activity::Blocked(_) => return None,
             Activity::Vacancy | Activity::Idle if failover.detection.is_none() && failover.attempts.is_empty() => {
@@ -66,6 +68,7 @@ impl Teller<'_> {
         match self.failover.cause.problem {
             Problem::Rival(_) => row(t!("failover-awaits-heartbeat").into()),
             Problem::Startup => self.next_timeout(row),
+            _ if may_avert_expiry(self.sim, self.failover) => row(String::new()),
             _ if self.sim.nodes().any(|node| self.sim.inspect(node.id()).leader_expiry.is_some()) => {
                 row(t!("failover-awaits-lapse", timeout))
             }

@@ -47,7 +47,7 @@ impl Teller<'_> {
         match (defeat, attempt.term) {
             (Defeat::SplitVote(_), _) => t!("headline-split-vote", in_term = self.words.in_term(attempt.term)),
             (Defeat::Unseated, _) => t!("failover-led-briefly", node = attempt.node),
-            _ if self.sim.has_service() => t!("failover-never-took-over", node = attempt.node, service = self.service),
+            _ if self.sim.has_service() => t!("failover-lost-turn", node = attempt.node, service = self.service),
             (_, Some(term)) => t!("failover-failed-to-win", node = attempt.node, term = self.words.term(term)),
             (_, None) => t!("failover-election-restarted").into(),
         }
@@ -134,6 +134,7 @@ impl Teller<'_> {
                 t!(
                     "failover-defeat-refused",
                     node,
+                    count = voters.len(),
                     voters = format_node_set(voters),
                     reason = self.words.name("reason", reason.0)
                 )

@@ -100,7 +100,6 @@ impl Teller<'_> {
             Choice::FirstToAcquire => t!("failover-choice-acquired", service = self.service),
             Choice::OutwaitedOwnLease => t!("failover-choice-own-lease").into(),
             Choice::Appointed(..) => t!("failover-choice-appointed", rule = win.choice.id()),
-            Choice::Revoked => t!("failover-choice-revoked").into(),
             Choice::KeptKey if self.sim.replication().is_none() => t!("failover-choice-kept-lease").into(),
             Choice::KeptKey => {
                 let restarted_at = self.sim.node(ProcessId::Server(1)).started_at();

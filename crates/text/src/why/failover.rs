@@ -8,7 +8,7 @@ use crate::headline::cluster_notes;
 use crate::lookup::Words;
 use crate::names::Names;
 use crate::t;
-use conclave_engine::accounts::failover::{Failover, Faults, Mark};
+use conclave_engine::accounts::failover::{Choice, Failover, Faults, Mark};
 use conclave_engine::accounts::stall::WriteStall;
 use conclave_engine::sim::facts::StepDown;
 use conclave_engine::sim::network::message::Purpose;
@@ -152,9 +152,11 @@ impl Explainer<'_> {
 
     fn expand_win(&mut self, failover: &Failover, mark: Mark) {
         let is_win = |event: &&Event| matches!(event.kind, EventKind::RoleChanged(state) if state.role == Role::Leader);
-        match self.events_between(mark.event, EventId::MAX).take_while(|event| !event.starts_step).find(is_win) {
-            Some(win) => self.explain_event(win.id),
-            None => self.add_step(mark),
+        let win = self.events_between(mark.event, EventId::MAX).take_while(|event| !event.starts_step).find(is_win);
+        match (win, failover.win.as_ref().map(|win| &win.choice)) {
+            (Some(win), _) => self.explain_event(win.id),
+            (None, Some(Choice::Recovered(repairs))) if !repairs.is_empty() => self.add_faults(repairs),
+            (None, _) => self.add_step(mark),
         }
         if let Some(chosen) = failover.chosen {
             self.add_event_with_rule(chosen.event, self.rule_for(RuleTopic::Ranking));

@@ -1,7 +1,8 @@
 //! Follows the nodes that a repair has brought back by their own steps, until they lead, or follow a leader and have its data.
 
-use super::situation::{Situation, current_leader};
+use super::situation::{Situation, current_leader, uses_peers};
 use crate::accounts::algorithms::is_on;
+use crate::accounts::blame::service::reaches_majority;
 use crate::accounts::failover::{Faults, Mark, Overwritten};
 use crate::sim::facts::{Standing, Step, StepDown};
 use crate::sim::journal::Effect;
@@ -50,11 +51,12 @@ impl Recovery {
         });
         let ends: Vec<_> = repaired.flat_map(|(from, to, _)| [(from, to), (to, from)]).collect();
         let side = |node| sim.node(node).connected_nodes().nodes().filter(|&it| !ends.contains(&(node, it))).count();
+        let was_connected = |a, b| !ends.contains(&(a, b)) && sim.node(b).is_up() && sim.network().is_linked(a, b);
         let returns = |&&(node, peer): &&(ProcessId, ProcessId)| match peer {
             _ if !node.is_node() || !sim.node(node).is_up() || Some(node) == leader => false,
-            ProcessId::Node(_) if leader.is_some() => node == peer || Some(peer) == leader,
+            ProcessId::Node(_) if leader.is_some() => node == peer || Some(peer) == leader && uses_peers(sim),
             ProcessId::Node(_) => node == peer || !sim.has_service() && side(node) < side(peer),
-            _ => peer != ProcessId::Store,
+            _ => peer != ProcessId::Store && !reaches_majority(sim, node, &was_connected),
         };
         let nodes: NodeSet = ends.iter().filter(returns).map(|&(node, _)| node).collect();
         let leading: NodeSet =
@@ -126,7 +128,7 @@ impl Recovery {
         if self.leading.contains(id) {
             return current == Some(id) && sim.now() >= self.disputed_until && sim.accounts().challenger().is_none();
         }
-        if node.is_leader() {
+        if node.is_leader() && node.standing() != Standing::ReplacedLeader {
             self.win = Some((Mark::now(sim), id));
             return true;
         }
@@ -177,8 +179,9 @@ fn has_caught_up(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bo
     if let Some(replication) = sim.replication() {
         return replication.databases.iter().any(|it| it.node == node && it.streams_from.is_some());
     }
+    let is_awaited = || sim.facts().writability().is_some_and(|it| it.absent.contains(node));
     match sim.service_record() {
-        Some(CoordinationState::Partition { in_sync, .. }) if !in_sync.contains(&node) => false,
+        Some(CoordinationState::Partition { in_sync, .. }) if !in_sync.contains(&node) || is_awaited() => false,
         _ => has_committed_entries(sim, node, leader),
     }
 }

@@ -74,6 +74,11 @@ pub(super) fn current_leader(sim: &dyn Simulation) -> Option<ProcessId> {
     Some(leader).filter(leads).or(sim.leader().filter(leads))
 }
 
+/// Whether the nodes exchange messages with each other, and not only with a service.
+pub(super) fn uses_peers(sim: &dyn Simulation) -> bool {
+    !sim.has_service() || sim.replicates_writes()
+}
+
 fn basis(sim: &dyn Simulation, leader: Option<ProcessId>) -> Basis {
     let writes = sim.facts().writability().filter(|it| leader.is_some() && it.leader == leader);
     match writes.map(|it| (it.rule, it)) {

@@ -1,7 +1,7 @@
 //! Waits for the timers that a fault affects, before the fault counts as survived.
 
 use super::ActionKind;
-use super::situation::{Situation, current_leader};
+use super::situation::{Situation, current_leader, uses_peers};
 use crate::accounts::failover::{Faults, Mark};
 use crate::sim::journal::Effect;
 use crate::sim::{Fault, Micros, NodeSet, ProcessId, Reason, Simulation};
@@ -41,7 +41,6 @@ impl Reach {
         let silences_app = loses_messages && sim.facts().app().is_some_and(|app| !app.reaches(leader));
         let is_client_cut_off = sim.kernel().client_cuts.is_some_and(|nodes| nodes.contains(leader));
         let mut reach = Reach { cuts_store: crashes_store || silences_app, ..Reach::default() };
-        let uses_peers = !sim.has_service() || sim.replicates_writes();
         let mut is_needed = sim.accounts().rules.relays();
         let own =
             sim.journal().all_impairments().filter(|(.., it)| it.fault.as_ref().is_some_and(|it| actions.contains(it)));
@@ -57,7 +56,9 @@ impl Reach {
                     reach.from_service = reach.from_service | node.into();
                 }
                 (Effect::Cut, ProcessId::Server(_)) => is_needed |= node == leader || !node.is_node(),
-                (Effect::Cut, _) if node == leader && uses_peers => reach.from_leader = reach.from_leader | peer.into(),
+                (Effect::Cut, _) if node == leader && uses_peers(sim) => {
+                    reach.from_leader = reach.from_leader | peer.into()
+                }
                 _ => {}
             }
         }

@@ -9,7 +9,7 @@ use crate::sim::{CoordinationState, NodeSet, Note, ProcessId, Simulation};
 
 impl Explained for crate::protocols::kafka::Process {
     fn accounts() -> Box<dyn Reader> {
-        reader::<Service>(Rules { chooses, choice: |_, _, _| Some(Choice::Revoked), obstacle, ..Rules::DEFAULT })
+        reader::<Service>(Rules { chooses, obstacle, ..Rules::DEFAULT })
     }
 }
 

@@ -60,7 +60,6 @@ impl Win {
             | Choice::KeptSession
             | Choice::KeptKey
             | Choice::Named
-            | Choice::Revoked
             | Choice::SynchronousStandby => NodeSet::default(),
             _ => all,
         };
@@ -171,8 +170,6 @@ pub enum Choice {
     OutwaitedOwnLease,
     /// The Kafka controller appointed it, passing over these earlier replicas.
     Appointed(Appointment, NodeSet),
-    /// The controller had appointed it, but had chosen another broker by the time that news arrived.
-    Revoked,
     /// It had restarted or demoted itself, but its lease or leader key had not yet expired.
     KeptKey,
     /// A switchover named it.
@@ -245,7 +242,6 @@ impl Choice {
             Choice::Appointed(Appointment::Unclean, _) => "unclean",
             Choice::Appointed(Appointment::Preferred, _) => "preferred",
             Choice::Appointed(Appointment::Requested, _) => "requested",
-            Choice::Revoked => "revoked",
             Choice::KeptKey => "kept_key",
             Choice::Named => "named",
             Choice::SynchronousStandby => "synchronous_standby",

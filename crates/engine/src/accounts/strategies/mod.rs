@@ -14,7 +14,7 @@ use super::algorithms::Rules;
 use super::blame::{self, Faults, Skips, pace, repairs_since};
 use super::failover::{Cause, Choice, Failover, Obstacle, Problem, Win};
 use super::{Findings, Moment, stall};
-use crate::sim::facts::StepDownCause;
+use crate::sim::facts::{Standing, StepDownCause};
 use crate::sim::journal::{Detection, Mark, Means, Reaction, Reader};
 use crate::sim::{ProcessId, Simulation};
 use phase_recorder::PhaseRecorder;
@@ -92,6 +92,8 @@ impl<S: Strategy> Reader for FailoverReader<S> {
         let detection = sim.journal().latest_detection().filter(is_news);
         let tenures = sim.facts().tenures();
         let winner = tenures[std::mem::replace(&mut self.tenure_count, tenures.len())..].last().map(|it| it.process);
+        // A service may have moved on by the time that a node learns of its turn.
+        let winner = winner.filter(|&it| !sim.has_service() || sim.node(it).standing() != Standing::ReplacedLeader);
         let mut skips = std::mem::take(&mut self.skips);
         skips.record(sim, step, winner);
         let now = Moment { sim, step, rules: &rules, detection, winner, order: order.as_ref(), skips: &skips };
@@ -175,6 +177,7 @@ impl<S: Strategy> FailoverReader<S> {
         let Some(node) = now.winner.or(survivor.filter(|&it| !is_waking(it))) else { return };
         failover.end_stall(sim);
         failover.close_attempts(sim, node);
+        failover.other_winners.retain(|it| it.node != node);
         let choice = if now.winner.is_none() && failover.has_led_throughout(sim, node) && !failover.is_reunion() {
             Some(Choice::Recovered(Faults::of(repairs_since(sim, failover.began.at, &|_, _| true).all().last())))
         } else if rules.counts_votes {

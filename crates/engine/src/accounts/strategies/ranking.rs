@@ -54,7 +54,7 @@ impl Strategy for Ranking {
     fn advance(&mut self, now: Moment, failover: &mut Failover, is_new: bool) -> Option<ProcessId> {
         let sim = now.sim;
         let facts = sim.facts();
-        if now.is_routine() && !is_new {
+        if now.is_routine() && !is_new && (failover.detection.is_some() || facts.running_leaders().is_empty()) {
             return None;
         }
         // The lost leader's last messages can end the election, so that its loss is unnoticed again.
@@ -87,7 +87,10 @@ impl Strategy for Ranking {
         let running = facts.running_leaders();
         let own = sim.node(failover.previous?).known_leader().filter(|&leader| running.contains(leader));
         let is_calm = facts.all_follow(running) && running.nodes().all(|it| Self::problem(sim, it).is_none());
-        own.or(running.nodes().next()).filter(|_| is_calm)
+        // A follower can time out until the next heartbeat has reached it, even by way of every other node.
+        let hops = if now.rules.relays() { sim.topology().nodes.into() } else { 1 };
+        let heard_by = facts.last_fault_at() + sim.failover_rules().heartbeat + hops * sim.network().config.latency.1;
+        own.or(running.nodes().next()).filter(|_| is_calm && (failover.detection.is_some() || sim.now() >= heard_by))
     }
 
     fn adopt(&mut self, now: Moment, win: &Win) {

@@ -79,7 +79,11 @@ impl Strategy for Service {
         if let Some(leader) = failover.previous {
             crashed_while_blocked(now, failover, leader);
         }
-        if now.is_routine() && !is_new {
+        // Until the service answers it again, a leader that is back can still miss its deadline.
+        let answer = now.step.delivery.filter(|it| !it.message.from.is_node());
+        let answered = answer.filter(|it| it.sent_at >= sim.facts().last_fault_at()).map(|it| it.message.to);
+        let survivor = failover.previous.filter(|&it| answered == Some(it));
+        if now.is_routine() && !is_new && survivor.is_none() {
             return None;
         }
         failover.update_stall(sim, now.obstacle(failover, missing_service));
@@ -94,7 +98,7 @@ impl Strategy for Service {
             }
         }
         let is_undisputed = failover.detection.is_none() && self.holder.map(|(node, _)| node) == failover.previous;
-        failover.previous.filter(|&it| is_undisputed && sim.node(it).is_leader() && Self::problem(sim, it).is_none())
+        survivor.filter(|&it| is_undisputed && sim.node(it).is_leader() && Self::problem(sim, it).is_none())
     }
 
     fn adopt(&mut self, now: Moment, win: &Win) {

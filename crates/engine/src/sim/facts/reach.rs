@@ -12,7 +12,7 @@ impl Facts<'_> {
     }
 
     /// Whether `node` runs, and reaches the quorum or the service that it would need to take over.
-    pub(crate) fn can_compete(self, node: ProcessId) -> bool {
+    pub fn can_compete(self, node: ProcessId) -> bool {
         let sim = self.sim;
         sim.node(node).is_up()
             && (!sim.has_service() || self.reaches_working_server(node))

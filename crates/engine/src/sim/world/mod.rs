@@ -404,11 +404,11 @@ impl<P: Protocol> World<P> {
         if let Some(system) = self.kernel.system {
             (system.after_step)(self);
         }
-        self.update_facts();
         // Most steps are followed by an arrival, which is much cheaper to check than an entry of any kind.
         if !self.kernel.is_live_arrival_next() {
             self.drop_stale_entries();
         }
+        self.update_facts();
         let mut changes = std::mem::take(&mut self.kernel.changes);
         changes.steps = 1;
         changes

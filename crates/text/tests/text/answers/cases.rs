@@ -95,7 +95,7 @@ fn a_write_shows_a_refusal_or_a_smaller_isr() {
     assert_story(&play(PATRONI, "at: 20s, request: x=1, to: follower", 21), &["refused x=1", "read-only"]);
     assert_story(&play("zab", "at: 2s, isolate: 5; at: 5s, request: x=1, to: 5", 6), &["N5 refused x=1", "no leader"]);
     let mut kafka = play("kafka", "at: 2s, crash: 3; at: 2100ms, request: x=1", 3);
-    assert_story(&kafka, &["x=1 can't commit", "counts as in sync: N1, N2, N3, N4 and N5"]);
+    assert_story(&kafka, &["x=1 isn't confirmed yet", "counts as in sync: N1, N2, N3, N4 and N5"]);
     kafka.advance(2 * SECOND);
     assert_story(&kafka, &["x=1 committed", "counts as in sync: N1, N2, N4 and N5"]);
 }

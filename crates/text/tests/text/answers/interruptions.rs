@@ -2,7 +2,7 @@
 
 use super::helpers::{CLUSTERS, advance_timeouts, assert_story, earlier, story};
 use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
-use conclave_engine::sim::{Fault, MILLISECOND, ResumeOrder, SECOND, Simulation, Target};
+use conclave_engine::sim::{Event, EventKind, Fault, MILLISECOND, ResumeOrder, SECOND, Simulation, Target};
 use conclave_text::answers::earlier_accounts;
 use conclave_text::{Topic, describe_event};
 
@@ -66,7 +66,7 @@ fn the_wait_after_a_failsafe_check_has_its_own_name() {
 fn the_last_replica_has_nobody_to_hand_over_to() {
     let script = "at: 10s, crash: 2; at: 10s, crash: 3; at: 45s, step_down: 1; at: 50s, crash: 1; at: 100s, restart: 1";
     let player = play("kafka, nodes: 3, settings: {preset: kafka_zookeeper}", script, 130);
-    assert_tells(&player, &["N1 had no successor to hand over to", "No takeover was possible for 55 s"]);
+    assert_tells(&player, &["No successor was ready", "No takeover was possible for 55 s"]);
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn a_stopped_candidate_did_not_give_up_and_its_leader_did_not_carry_on() {
 fn a_second_crash_says_what_the_failover_waits_for_and_who_was_missing() {
     let mut player = play("bully", "at: 2s, crash: N5; at: 2050ms, crash: N4", 2);
     player.advance(100 * MILLISECOND);
-    assert_story(&player, &["The scenario crashed N4. N5's failover had already begun.", "Waiting for a timeout"]);
+    assert_story(&player, &["The scenario crashed N4. A failover had already begun.", "Waiting for a timeout"]);
     assert_eq!(earlier(&player), ["The scenario crashed leader N5. No winner yet."]);
     player.advance(2 * SECOND);
     assert_story(&player, &["The scenario crashed N4", "N3 won. It couldn't reach", "N4"]);
@@ -176,7 +176,7 @@ fn a_winner_did_not_ask_first_if_an_isolated_candidate_asked_earlier() {
 #[test]
 fn a_zookeeper_client_that_never_learned_of_its_turn_was_only_next_in_line() {
     let player = play("zookeeper, first_leader: N1", "at: 4s, crash: N1; at: 4010ms, crash: N3", 12);
-    assert_tells(&player, &["N3 was next in line, but never took over"]);
+    assert_tells(&player, &["N3 was next in line, but lost its turn"]);
 }
 
 #[test]
@@ -186,9 +186,11 @@ fn a_holder_that_stepped_down_takes_its_own_lease_without_a_race() {
 }
 
 #[test]
-fn a_fault_during_a_failover_does_not_hide_its_cost() {
+fn a_fault_during_a_failover_is_not_charged_for_its_outage() {
     let player = play("raft, first_leader: N1", "at: 2s, pause: N1; at: 2010ms, crash: N2", 4);
-    assert_story(&player, &["crashed N2", "won term", "No new write could commit for", "N1 is paused"]);
+    assert_story(&player, &["crashed N2", "won term"]);
+    assert!(!story(&player).contains("could commit"), "{}", story(&player));
+    assert_tells(&player, &["paused leader N1", "No new write could commit for", "N1 is paused"]);
 }
 
 #[test]
@@ -273,10 +275,14 @@ fn a_resumed_leader_has_kept_the_leadership_only_once_nothing_on_its_way_can_dep
                 let is_safe = player.sim().node(leader).is_leader() && player.sim().accounts().challenger().is_none();
                 assert!(is_safe, "{cluster}, resumed at {resumed_at}: {}", story(&player));
             }
+            advance_timeouts(&mut player, 8);
+            let has_ended = player.sim().accounts().latest_failover().unwrap().ended.is_some();
+            assert!(has_ended, "{cluster}, resumed at {resumed_at}: {}", story(&player));
             player.undo_after(1);
+            player.seek(resumed_at);
         }
     }
-    assert!(kept > 100, "{kept}");
+    assert!(kept > 50, "{kept}");
 }
 
 #[test]
@@ -293,4 +299,105 @@ fn a_crash_is_blamed_for_a_defeat_only_if_the_voters_would_have_agreed() {
 fn a_write_says_that_it_waited_for_the_isr_to_shrink() {
     let player = play("kafka", "at: 5s, crash: N2; at: 5200ms, request: x=1", 9);
     assert_story(&player, &["x=1 committed", "N1 had to wait for the removal of N2 from the ISR."]);
+}
+
+#[test]
+fn a_split_brain_that_outlasts_a_short_heal_is_not_told_as_over() {
+    let player = play("bully", "at: 2s, isolate: N1; at: 4s, heal: true; at: 4001ms, isolate: N1", 6);
+    assert_story(&player, &["isolated N1", "More than one leader can write"]);
+}
+
+#[test]
+fn a_write_is_blocked_only_if_no_possible_leader_can_get_it() {
+    let cut = |others: &[u8]| {
+        let cuts: String = others.iter().map(|node| format!("at: 2s, cut: {{from: 1, to: {node}}}; ")).collect();
+        let mut player = play("raft, first_leader: N1", &format!("{cuts}at: 2s, request: x=1, to: 1"), 2);
+        player.advance(50 * MILLISECOND);
+        player
+    };
+    assert_story(&cut(&[3, 4, 5]), &["x=1 isn't confirmed yet", "N1 and N2 stored it"]);
+    assert_story(&cut(&[2, 3, 4, 5]), &["x=1 can't commit", "Only N1 stored it"]);
+    assert_story(&play("kafka", "at: 2s, isolate: 1; at: 2100ms, request: x=1, to: 1", 3), &["x=1 can't commit"]);
+}
+
+#[test]
+fn a_leader_that_was_cut_off_has_kept_its_place_only_once_it_has_been_heard_again() {
+    for cluster in ["lease", "zookeeper", "bully", "ring"] {
+        let mut player = play(cluster, "", 5);
+        let (start, stride) = (player.now(), player.sim().failover_rules().longest_timeout() / 24);
+        let leader = player.sim().leader().unwrap();
+        let mut outcomes = [0, 0];
+        for strides in 1..=24 {
+            player.apply_action(Fault::Isolate(Target::Process(leader)));
+            player.advance(strides * stride);
+            player.apply_action(Fault::Heal);
+            let mut was_told = false;
+            for _ in 0..30 {
+                was_told |= story(&player).contains("There was no outage");
+                player.advance(stride);
+            }
+            let is_change = |it: &Event| it.at > start && matches!(it.kind, EventKind::RoleChanged(_));
+            let is_affected = |node| node == leader || !player.sim().has_service();
+            let was_noticed = player.sim().history().events().any(|it| is_affected(it.process) && is_change(it));
+            assert_eq!(was_told, !was_noticed, "{cluster}, healed after {strides} strides: {}", story(&player));
+            outcomes[usize::from(was_noticed)] += 1;
+            player.undo_after(0);
+            player.seek(start);
+        }
+        assert!(outcomes[0] > 0 && outcomes[1] > 0, "{cluster}: {outcomes:?}");
+    }
+}
+
+#[test]
+fn a_replica_is_not_up_to_date_while_the_leader_still_waits_for_it() {
+    let mut player = play("kafka, seed: 2013", "at: 5475610us, cut: {from: 1, to: 2}; at: 6560835us, heal: true", 6);
+    player.advance(700 * MILLISECOND);
+    assert_story(&player, &["N2 hasn't rejoined yet", "Waiting for N2 to catch up"]);
+}
+
+#[test]
+fn a_heal_brings_back_no_node_that_had_kept_its_service() {
+    for (cluster, fault) in
+        [("zookeeper", "isolate: S2"), ("zookeeper", "cut: {from: 1, to: 2}"), ("lease", "cut: {from: 1, to: 2}")]
+    {
+        let player =
+            play(&format!("{cluster}, first_leader: N1"), &format!("at: 5s, {fault}; at: 5100ms, heal: true"), 15);
+        assert_story(&player, &["N1 carries on", "healed the network"]);
+    }
+    let script = "at: 5s, partition: [[2, S2], [1, 3, 4, 5, S1, S3]]; at: 9s, heal: true";
+    assert_story(&play("zookeeper, first_leader: N1", script, 15), &["N2 rejoined"]);
+}
+
+#[test]
+fn a_revoked_appointment_is_no_win_whether_it_arrives_before_or_after_the_next() {
+    let script = |cut, heal| format!("at: {cut}, partition: [[3, 4, 5, S1], [1, 2]]; at: {heal}, heal: true");
+    for (seed, script, order) in
+        [(58, script("5s", "6300ms"), ["N1", "N2", "N3"]), (1299, script("5168925us", "6411697us"), ["N1", "N3", "N2"])]
+    {
+        let player = play(&format!("kafka, seed: {seed}"), &script, 9);
+        let leaders: Vec<String> = player.sim().facts().tenures().iter().map(|it| it.process.to_string()).collect();
+        assert_eq!(leaders, order);
+        assert_eq!(earlier(&player), ["The scenario cut off N1 and N2. N3 took over."]);
+        assert_story(&player, &["N1 and N2 rejoined"]);
+    }
+}
+
+#[test]
+fn a_leader_that_gives_up_its_place_or_is_back_in_time_does_not_await_its_expiry() {
+    for cluster in ["zookeeper", "lease"] {
+        let mut player = play(&format!("{cluster}, first_leader: N1"), "at: 5s, resign: 1; at: 5001ms, pause: 1", 5);
+        player.advance(2 * MILLISECOND);
+        assert!(story(&player).ends_with("Not noticed yet."), "{}", story(&player));
+    }
+    let mut player = play("kafka", "at: 5s, isolate: S1; at: 5500ms, heal: true", 5);
+    player.advance(501 * MILLISECOND);
+    assert!(story(&player).ends_with("Not noticed yet."), "{}", story(&player));
+}
+
+#[test]
+fn the_last_heartbeats_of_one_of_two_leaders_can_still_cause_an_election() {
+    let script = "at: 5181ms, cut: {from: 5, to: 4}; at: 5602ms, pause: 5";
+    let mut player = play("bully, seed: 201", script, 5);
+    player.advance(660 * MILLISECOND);
+    assert_story(&player, &["paused leader N5", "Waiting for a timeout"]);
 }

@@ -119,7 +119,8 @@ fn a_handover_is_not_called_a_failure() {
         ("kafka", "transfer: 3, from: S1"),
     ] {
         let player = play(cluster, &format!("at: 5s, {action}"), 15);
-        assert_tells(&player, &["The scenario told ", "planned handover"]);
+        let is_arranged = player.sim().has_service() || action.starts_with("transfer");
+        assert_tells(&player, &["The scenario told ", if is_arranged { "planned handover" } else { "No successor" }]);
         assert!(player.sim().accounts().latest_failover().unwrap().ended.is_some(), "{cluster}");
     }
     assert_tells(

@@ -172,7 +172,7 @@ fn a_fault_that_came_after_the_timeout_is_not_its_cause() {
 #[test]
 fn a_standby_does_not_wait_for_the_node_whose_lease_it_is_taking() {
     let player = play("lease", "at: 5s, drift: 1, rate: +900%; at: 30s, link: {from: 1, to: S1, loss: 90%}", 37);
-    assert_tells(&player, &["last lease update", "N1 was chosen, but never took over", "N4 acquired"]);
+    assert_tells(&player, &["last lease update", "N1 was chosen, but lost its turn", "N4 acquired"]);
     assert!(!latest(&player).describe_phases().contains("Waiting for N1"));
 }
 
@@ -283,5 +283,5 @@ fn a_lost_request_is_not_blamed_once_a_refusal_shows_that_it_would_not_have_help
         at: 3s, link: {from: 1, to: 4, loss: 90%}";
     let player = play("raft, first_leader: 1, settings: {pre_vote: true, check_quorum: true}", script, 4);
     let text = full_text(&latest(&player));
-    assert!(text.contains("N3 refused N4") && !text.contains("lost election messages"), "{text}");
+    assert!(text.contains("N4 asked, but N3 refused") && !text.contains("lost election messages"), "{text}");
 }

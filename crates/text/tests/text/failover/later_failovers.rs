@@ -29,7 +29,7 @@ fn a_candidate_that_ignores_heartbeats_is_said_to_lack_the_result() {
 #[test]
 fn campaigns_against_a_working_leader_are_failed_attempts() {
     let player = play("paxos, seed: 380", "at: 6843806us, link: {from: 4, to: 3, latency: 1500ms}", 11);
-    assert_tells(&player, &["N4 noticed", "Six attempts failed", "refused N4", "first in the deciding round"]);
+    assert_tells(&player, &["N4 noticed", "Six attempts failed", "N4 asked, but", "first in the deciding round"]);
     assert!(
         latest(&player)
             .describe_phases()
@@ -88,8 +88,7 @@ fn a_revoked_appointment_is_no_takeover() {
     let script = "at: 19029874us, link: {from: 2, to: S1, latency: 2250ms}; at: 19144350us, isolate: 1";
     let mut player = play("kafka, nodes: 3, seed: 390", script, 20);
     step_until(&mut player, |sim| sim.node(n(2)).is_leader());
-    assert_eq!(latest(&player).outcome.unwrap(), "N2 claimed the leadership too late");
-    assert_tells(&player, &["link between N2 and S1", "old message", "already revoked"]);
+    assert_tells(&player, &["isolated leader N1", "N2 was chosen, but lost its turn", "N3 was appointed"]);
 }
 
 #[test]

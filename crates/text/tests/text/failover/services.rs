@@ -31,7 +31,7 @@ fn a_successor_that_is_down_too_misses_its_turn() {
     let player = play("kafka", "at: 5s, crash: 1; at: 6s, crash: 2", 12);
     assert_tells(
         &player,
-        &["crashed leader N1.", "N2 was chosen, but never took over. The scenario crashed N2", "N3 was appointed"],
+        &["crashed leader N1.", "N2 was chosen, but lost its turn. The scenario crashed N2", "N3 was appointed"],
     );
 }
 

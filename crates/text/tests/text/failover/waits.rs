@@ -165,14 +165,14 @@ fn a_claim_in_flight_is_not_a_wait_to_retry() {
     let claimant = player.sim().accounts().failovers()[1].detection.unwrap().process;
     player.apply_action(Fault::Crash(Target::Process(claimant)));
     player.advance(15 * SECOND);
-    assert_tells(&player, &["was chosen, but never took over", &format!("the lease granted to {claimant}")]);
+    assert_tells(&player, &["was chosen, but lost its turn", &format!("the lease granted to {claimant}")]);
     assert!(!phase_ids(&player).contains(&"retry"));
 }
 
 #[test]
 fn the_wait_for_a_check_of_the_lease_remains_a_phase_if_that_standby_then_fails() {
     let player = play("lease, seed: 11", "at: 200ms, pause: 1; at: 3122ms, crash: 2", 8);
-    assert_tells(&player, &["N2 was chosen, but never took over"]);
+    assert_tells(&player, &["N2 was chosen, but lost its turn"]);
     assert_eq!(phase(&player, PhaseKind::Poll).until / 1_000, 3_102);
 }
 

@@ -26,7 +26,7 @@ fn nodes_in(text: &str) -> Vec<ProcessId> {
     numbers.map(ProcessId::Node).collect()
 }
 
-fn is_win(event: &Event) -> bool {
+pub fn is_win(event: &Event) -> bool {
     matches!(event.kind, EventKind::RoleChanged(state) if state.role == Role::Leader)
 }
 
@@ -73,7 +73,7 @@ impl Claim<'_> {
     }
 
     fn winner_became_leader(&self) -> Option<bool> {
-        let node = *self.subjects(&WINS)?.last().filter(|_| !self.row.title.contains("never took over"))?;
+        let node = *self.subjects(&WINS)?.last()?;
         let term = self.role(node, |it| it.at <= self.at).and_then(|state| state.term);
         let stated = self.row.title.split_once(" won term ").and_then(|(_, number)| number.parse().ok());
         let has_won = self.sim.history().events().any(|it| (it.process, it.at) == (node, self.at) && is_win(it));
@@ -186,7 +186,14 @@ fn check_account(sim: &dyn Simulation, entry: &Entry, rows: &[Row], is_settled: 
         let Some(Mark { at, .. }) = row.mark else { continue };
         Claim { sim, row, start, at }.check().map_err(|fault| format!("{fault}: {}", row.in_full()))?;
     }
-    let Entry::Action(account) = entry else { return Ok(()) };
+    let is_healthy =
+        sim.facts().acting_leaders().len() == 1 && sim.network().cut_count == 0 && sim.nodes().all(|node| node.is_up());
+    let is_waiting =
+        |row: &Row| ["Waiting", "The leadership is still open"].iter().any(|start| row.title.starts_with(start));
+    let Entry::Action(account) = entry else {
+        let is_open = matches!(entry, Entry::Failover(failover) if failover.ended.is_none());
+        return if is_settled && is_healthy && is_open { Err("it never ends".into()) } else { Ok(()) };
+    };
     let results: Vec<String> = rows[1..].iter().map(Row::in_full).collect();
     let is_ignored = |node: &ProcessId| !nodes_in(&results.join(" ")).contains(node);
     if results.is_empty() || is_settled && results.iter().any(|it| it.starts_with("Too early")) {
@@ -195,9 +202,6 @@ fn check_account(sim: &dyn Simulation, entry: &Entry, rows: &[Row], is_settled: 
     if account.is_fault_or_repair() && sim.elects_leader() && repaired_nodes(sim, entry).iter().any(is_ignored) {
         return Err("it ignores the repaired node".into());
     }
-    let is_healthy = sim.leader().is_some() && sim.network().cut_count == 0 && sim.nodes().all(|node| node.is_up());
-    let is_waiting =
-        |row: &Row| ["Waiting", "The leadership is still open"].iter().any(|start| row.title.starts_with(start));
     if is_settled && is_healthy && rows.iter().any(is_waiting) { Err("it is still waiting".into()) } else { Ok(()) }
 }
 

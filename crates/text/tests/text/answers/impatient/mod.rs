@@ -1,7 +1,7 @@
 //! Acts in the middle of a failover, a stall, a recovery or a write, and checks the story against the run's events.
 //!
 //! The second action counters the first in a third of the trials, and otherwise any action from the menus. The story
-//! is checked soon after it, and again once the cluster has settled. The pass rate in `docs/failover-reference.md` is for
+//! is checked at several moments after it, and again once the cluster has settled. The pass rate in `docs/failover-reference.md` is for
 //! 400 seeds in each of 14 configurations:
 //!
 //! ```sh
@@ -9,6 +9,7 @@
 //! ```
 
 mod audit;
+mod forecasts;
 
 use super::helpers::{CLUSTERS, advance_timeouts, aim, menu_actions};
 use crate::failover::helpers::{play, words};
@@ -16,10 +17,12 @@ use conclave_engine::playback::player::Player;
 use conclave_engine::sim::{Fault, Micros, Pcg, ProcessId, ResumeOrder, ShortText, Target};
 use conclave_test_support::sweep;
 use conclave_text::answers::tell_entry;
+use forecasts::Forecast;
 
 const MIN_PASS_PERCENT: usize = 99;
 /// Longer than the cluster needs to settle after an action.
 const SETTLING_TIMEOUTS: u64 = 8;
+const MOMENTS: u32 = 6;
 
 fn pick<T: Clone>(rng: &mut Pcg, items: &[T]) -> T {
     items[rng.between(0, items.len() as u64 - 1) as usize].clone()
@@ -84,7 +87,8 @@ fn episode_end(player: &mut Player) -> Micros {
     if end == start { start + player.sim().failover_rules().timeout } else { end }
 }
 
-fn run_trial(cluster: &str, seed: u64) -> Result<(), String> {
+/// A run right after the second action, and how long the episode would have lasted without it.
+fn interrupted_episode(cluster: &str, seed: u64) -> (Player, Micros) {
     let mut player = play(&format!("{cluster}, seed: {seed}"), "", 0);
     let mut rng = Pcg::new(seed, cluster.len() as u64);
     advance_timeouts(&mut player, SETTLING_TIMEOUTS);
@@ -98,10 +102,22 @@ fn run_trial(cluster: &str, seed: u64) -> Result<(), String> {
     let template = pick(&mut rng, &menu_actions());
     let (_, other) = aim(&template, node, pick(&mut rng, &peers));
     player.apply_action(pick(&mut rng, &[undo, other.clone(), other]));
-    player.advance(rng.between(0, length));
-    audit::check_story(&player, false)?;
+    (player, length)
+}
+
+fn run_trial(cluster: &str, seed: u64) -> Result<(), String> {
+    let (mut player, length) = interrupted_episode(cluster, seed);
+    let mut rng = Pcg::new(seed, 0);
+    let mut forecasts = Vec::new();
+    // Each wait is twice as long as the previous one, so that the first messages after the action are seen too.
+    for moment in (0..MOMENTS).rev() {
+        player.advance(rng.between(0, length >> moment));
+        audit::check_story(&player, false)?;
+        forecasts.push(Forecast::of(&player));
+    }
     advance_timeouts(&mut player, SETTLING_TIMEOUTS);
-    audit::check_story(&player, true)
+    audit::check_story(&player, true)?;
+    forecasts.iter().try_for_each(|forecast| forecast.check(player.sim()))
 }
 
 #[test]
