@@ -354,13 +354,13 @@ answer-to-replica = { $node } war nicht der Primary.
 answer-to-leaderless = { $node } kannte keinen Leader.
 answer-stored =
     { $is_short ->
-        [true] Gespeichert nur auf { $nodes }
-       *[false] Gespeichert auf { $nodes }
+        [true] Eine Kopie nur auf { $nodes }
+       *[false] Eine Kopie auf { $nodes }
     }
 answer-adopted = { $node } schlug stattdessen { $value } vor
 answer-promise-reported = Ein Promise meldete diesen Wert als akzeptiert, er konnte also schon gewählt sein.
-answer-stored-by-all = Auf allen { $count } Knoten gespeichert
-answer-needs-majority = Ein Commit braucht Kopien auf { $needs } der { $total } stimmberechtigten Knoten.
+answer-stored-by-all = Eine Kopie auf allen { $count } Knoten
+answer-needs-majority = Für einen Commit müssen { $needs } der { $total } stimmberechtigten Knoten den Wert speichern.
 answer-needs-isr = Mit acks=all braucht es eine Kopie auf jedem Replikat, das { $leader } zur ISR zählt: { $nodes }.
 answer-needs-standby = Im synchronen Modus braucht es eine Kopie auf dem Standby, { $nodes }.
 answer-needs-replica = Im strikten Modus braucht es eine Kopie auf einem Replikat.

@@ -29,7 +29,7 @@ account-label-result = Das Ergebnis
 account-label-margin = Die Reserve
 account-label-learned = Was er erfuhr
 account-label-data = Die Daten
-account-label-stored = Wer es speicherte
+account-label-stored = Wer eine Kopie bekam
 account-label-client = Was der Client erfuhr
 account-label-pending = Was noch offen ist
 account-rows = Die Aktion, Schritt für Schritt
@@ -239,6 +239,11 @@ failover-countdown =
         [true] kam { $time } vor
        *[false] erreichte { $node } erst { $time } nach
     } { $origin }.
+failover-countdown-session =
+    Die Session wurde zuletzt { $time } { $is_earlier ->
+        [true] vor
+       *[false] nach
+    } { $origin } verlängert.
 failover-already-looking = { $node } suchte schon einen neuen Leader
 failover-missed-earlier = { $node } hatte schon vorher Nachrichten von { $leader } verpasst
 failover-countdown-skewed =
@@ -657,7 +662,7 @@ failover-phase =
         [led] Ein Leader war aktiv
         [expiry] Warten auf Ablauf
         [timeout] Warten auf Timeout
-        [rivalry] Zwei Leader
+        [rivalry] Warten auf einen Heartbeat
         [startup] Start
         [service] Warten auf den Dienst
         [tick] Prüfen und Löschen

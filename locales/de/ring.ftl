@@ -150,5 +150,5 @@ ring-without-no_starting_over = Die Teilnehmer starten eine ergebnislose Wahl ni
 ring-for-no_starting_over = Eine ergebnislose Wahl wird wiederholt.
 ring-failover-timeout = Sein Timer lief ab, und erst das startet eine Wahl: Ein stummer Nachbar wird nur übersprungen.
 ring-failover-progress = Die höchste ID wird weitergereicht, bis sie zu ihrem Besitzer zurückkehrt.
-ring-failover-highest_id = Seine ID war die höchste, die um den Ring lief.
+ring-failover-highest_id = Seine ID war die höchste auf dem Teil des Rings, den er erreichte.
 ring-headline-runs = Der Ring überspringt stumme Knoten, aber erst ein Timeout startet eine Wahl: der von { $node } in { $span }.

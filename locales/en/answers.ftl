@@ -357,13 +357,13 @@ answer-to-replica = { $node } wasn't the primary.
 answer-to-leaderless = { $node } knew of no leader.
 answer-stored =
     { $is_short ->
-        [true] Only { $nodes } stored it
-       *[false] { $nodes } stored it
+        [true] Only { $nodes } got a copy
+       *[false] { $nodes } got a copy
     }
 answer-adopted = { $node } proposed { $value } instead
 answer-promise-reported = A promise reported that value as accepted, so it might already have been chosen.
-answer-stored-by-all = All { $count } nodes stored it
-answer-needs-majority = To commit, it needs copies on { $needs } of the { $total } voters.
+answer-stored-by-all = All { $count } nodes got a copy
+answer-needs-majority = To commit, it must be stored by { $needs } of the { $total } voters.
 answer-needs-isr = With acks=all, it needs a copy on every replica that { $leader } counts as in sync: { $nodes }.
 answer-needs-standby = In synchronous mode, it needs a copy on the standby, { $nodes }.
 answer-needs-replica = In strict mode, it needs a copy on a replica.

@@ -29,7 +29,7 @@ account-label-result = The result
 account-label-margin = The margin left
 account-label-learned = What it learned
 account-label-data = The data
-account-label-stored = Who stored it
+account-label-stored = Who got a copy
 account-label-client = What the client heard
 account-label-pending = What is still open
 account-rows = The action, step by step
@@ -238,6 +238,11 @@ failover-countdown =
     } { $is_earlier ->
         [true] was seen { $time } before
        *[false] reached { $node } { $time } after
+    } { $origin }.
+failover-countdown-session =
+    The session was last extended { $time } { $is_earlier ->
+        [true] before
+       *[false] after
     } { $origin }.
 failover-already-looking = { $node } was already looking for a new leader
 failover-missed-earlier = { $node } had already missed messages from { $leader }
@@ -657,7 +662,7 @@ failover-phase =
         [led] A leader was active
         [expiry] Waiting for expiry
         [timeout] Waiting for a timeout
-        [rivalry] Two leaders
+        [rivalry] Waiting for a heartbeat
         [startup] Starting up
         [service] Waiting for the service
         [tick] Check and deletion

@@ -150,5 +150,5 @@ ring-without-no_starting_over = Participants do not restart an election that pro
 ring-for-no_starting_over = An election that produces no leader is retried.
 ring-failover-timeout = Its timer ran out, and only that starts an election: a node that finds its neighbor silent just skips it.
 ring-failover-progress = The highest ID is passed on until it returns to its owner.
-ring-failover-highest_id = Its ID was the highest to go around the ring.
+ring-failover-highest_id = Its ID was the highest on the part of the ring that it reached.
 ring-headline-runs = The ring skips silent nodes, but only a timeout starts an election: { $node }'s is next, in { $span }.

@@ -38,7 +38,12 @@ impl Accounts<'_> {
         let winners = failover.other_winners.iter().map(|other| other.node).chain(failover.winner());
         self.sum_messages(|election| {
             let is_won = election.winner.is_some_and(|winner| winners.clone().any(|node| node == winner.node));
-            let is_within = (failover.since.event..=ended.event).contains(&election.first_event);
+            // An election that began just before the failover goes on in it. A longer one has an account of its own.
+            let was_open = election.winner.is_none()
+                && election.settled_at.is_none_or(|at| at > failover.since.at)
+                && election.from + self.sim.failover_rules().timeout > failover.since.at;
+            let is_within =
+                election.first_event <= ended.event && (was_open || failover.since.event <= election.first_event);
             is_within || is_won && election.first_event < next && election.decided_at >= Some(ended.at)
         })
     }

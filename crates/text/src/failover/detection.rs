@@ -111,8 +111,11 @@ impl Teller<'_> {
         let node = self.name(detection.process);
         let is_earlier = from < since.at;
         let origin = self.origin().unwrap_or_else(|| t!("failover-origin-fault").into());
-        (self.failover.counts_from_fault() && detection.mark.at > since.at)
-            .then(|| t!("failover-countdown", service = self.service, is_earlier, origin, node, time))
+        (self.failover.counts_from_fault() && detection.mark.at > since.at).then(|| match self.service {
+            // ZooKeeper's own leader hears of a heartbeat later than the server that got it.
+            "queue" => t!("failover-countdown-session", is_earlier, origin, time),
+            service => t!("failover-countdown", service, is_earlier, origin, node, time),
+        })
     }
 
     pub(super) fn describe_skew(&self, drifts: &Faults) -> Option<String> {

@@ -143,7 +143,7 @@ pub struct Account {
     /// Such as "N3 took over after 880 ms". [`tell`] leaves it out until the failover has ended.
     pub outcome: Option<String>,
     pub rows: Vec<Row>,
-    /// Where the time went. Empty until there is a winner.
+    /// Where the time went. Empty until there is a winner, and if the leader carried on without an outage.
     pub phases: Vec<TimeSpent>,
 }
 
@@ -184,7 +184,9 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
     if failover.is_detected_late() {
         rows.swap(1, 2);
     }
-    let phases = failover.winner().map(|_| sim.accounts().phases(failover)).unwrap_or_default();
+    let is_harmless = failover.is_recovery() && sim.accounts().cost(failover).outage == 0;
+    let phases =
+        failover.winner().filter(|_| !is_harmless).map(|_| sim.accounts().phases(failover)).unwrap_or_default();
     Account {
         phases: phases.into_iter().map(|phase| TimeSpent::new(sim, failover, phase)).collect(),
         ..Account::new(sim, teller.outcome(), rows)

@@ -12,7 +12,7 @@
 //!    - an earlier fault that would soon have deposed it anyway ([`head_start`]),
 //!    - a change of the voters (`quorum::reconfiguration` and `removal`),
 //!    - timeouts forced at the same instant (`orders::forced_at`),
-//!    - the repair of a service (`service::dismissed_after_repair`).
+//!    - the repair of a service that only then dismisses the leader.
 //!
 //!    They [`revise`] it if the leader recovers, and other faults then depose it.
 //!
@@ -60,10 +60,10 @@ pub(super) fn failure(now: Moment, leader: ProcessId, problem: Problem) -> Cause
 }
 
 /// Records a new `problem` of a `leader` whose loss is still unnoticed. It replaces any other kind of problem but
-/// a crash, and then adds its faults. A fault that came and went in between is dropped.
+/// a crash or a handover, and then adds its faults. A fault that came and went in between is dropped.
 pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, problem: Problem) {
     let cause = &mut failover.cause;
-    if problem.id() != cause.problem.id() && cause.problem != Problem::Crashed {
+    if problem.id() != cause.problem.id() && !matches!(cause.problem, Problem::Crashed | Problem::Handover) {
         let lasting = breaks_since(now.sim, now.sim.now(), &|_, _| true);
         cause.problem = problem;
         cause.faults = cause.faults.filter(|it| it.mark <= failover.began || lasting.contains(it));
@@ -75,7 +75,7 @@ pub(super) fn amend(now: Moment, failover: &mut Failover, leader: ProcessId, pro
 /// first, or if another leader had failed, the earlier failure did no lasting harm. Otherwise, it began the silence.
 pub(super) fn revise(now: Moment, failover: &mut Failover, leader: ProcessId, cause: Cause) {
     let Some(last_fault) = cause.faults.all().last() else { return };
-    if !failover.is_recovery() || cause.faults.intersects(&failover.cause.faults) {
+    if failover.win.is_some() && !failover.is_recovery() || cause.faults.intersects(&failover.cause.faults) {
         return;
     }
     if last_fault.mark < failover.began || failover.previous != Some(leader) {

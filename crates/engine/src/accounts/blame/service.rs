@@ -18,14 +18,6 @@ pub fn reaches_majority(
     topology.servers().any(|server| connects(node, server) && 2 * peers(server) > topology.servers.into())
 }
 
-/// Adds the repair of the service to the cause of a `failover` that the old leader had seemed to survive. A service that
-/// was out of action dismisses that leader only once it is back.
-pub fn dismissed_after_repair(failover: &mut Failover) {
-    if let Some(stall) = failover.stalls.last() {
-        failover.cause.faults.merge(&stall.repairs);
-    }
-}
-
 /// Adds the crash of a `leader` that might have come back, because no node could take over.
 pub fn crashed_while_blocked(now: Moment, failover: &mut Failover, leader: ProcessId) {
     if now.step.is_action() && failover.current_stall().is_some() && now.sim.node(leader).is_down() {

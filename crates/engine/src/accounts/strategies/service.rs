@@ -2,7 +2,7 @@
 
 use super::Strategy;
 use crate::accounts::Moment;
-use crate::accounts::blame::service::{crashed_while_blocked, deposed, dismissed_after_repair, reaches_majority};
+use crate::accounts::blame::service::{crashed_while_blocked, deposed, reaches_majority};
 use crate::accounts::blame::{Wait, breaks_since, head_start, pace, revise};
 use crate::accounts::failover::{Attempt, Defeat, Failover, Obstacle, Problem, Win};
 use crate::sim::journal::{Detection, Mark, Means};
@@ -21,6 +21,8 @@ pub struct Service {
     lapses: Vec<Detection>,
     /// Whether the leader was already cut off from the service when it learned of its win.
     has_won_disconnected: bool,
+    /// The old leader, if it runs and is connected again, and only the service's answer is missing.
+    returned: Option<ProcessId>,
 }
 
 impl Strategy for Service {
@@ -46,15 +48,11 @@ impl Strategy for Service {
         if may_fail && let Some(cause) = Self::failure(now, leader) {
             return Some(Failover::new(sim, Some(leader), cause, None));
         }
-        let is_dismissed = now.detection.is_some_and(|it| !it.process.is_node());
-        if sim.node(leader).is_leader() && !is_dismissed && now.winner.is_none_or(|winner| winner == leader) {
+        if !is_lost(now, leader) {
             return None;
         }
         if last.has_survivor() && now.is_aftermath(last) {
-            revise(now, Arc::make_mut(last), leader, deposed(now, leader, now.detection));
-            if is_dismissed {
-                dismissed_after_repair(Arc::make_mut(last));
-            }
+            revise_cause(now, Arc::make_mut(last), leader);
             Arc::make_mut(last).reopen(sim, None);
             return None;
         }
@@ -71,6 +69,9 @@ impl Strategy for Service {
 
     fn advance(&mut self, now: Moment, failover: &mut Failover, is_new: bool) -> Option<ProcessId> {
         let sim = now.sim;
+        if let Some(leader) = self.returned.take_if(|&mut it| !is_new && is_lost(now, it)) {
+            revise_cause(now, failover, leader);
+        }
         if failover.detection.is_none_or(is_step_down) {
             self.follow_countdown(now, failover);
             self.notice(now, failover);
@@ -80,10 +81,9 @@ impl Strategy for Service {
             crashed_while_blocked(now, failover, leader);
         }
         // Until the service answers it again, a leader that is back can still miss its deadline.
-        let answer = now.step.delivery.filter(|it| !it.message.from.is_node());
-        let answered = answer.filter(|it| it.sent_at >= sim.facts().last_fault_at()).map(|it| it.message.to);
-        let survivor = failover.previous.filter(|&it| answered == Some(it));
-        if now.is_routine() && !is_new && survivor.is_none() {
+        let answer = now.step.delivery.filter(|it| !it.message.from.is_node() && Some(it.message.to) == self.returned);
+        let is_answered = answer.is_some_and(|it| it.sent_at >= sim.facts().last_fault_at());
+        if now.is_routine() && !is_new && !is_answered {
             return None;
         }
         failover.update_stall(sim, now.obstacle(failover, missing_service));
@@ -98,11 +98,30 @@ impl Strategy for Service {
             }
         }
         let is_undisputed = failover.detection.is_none() && self.holder.map(|(node, _)| node) == failover.previous;
-        survivor.filter(|&it| is_undisputed && sim.node(it).is_leader() && Self::problem(sim, it).is_none())
+        let is_sound = |&it: &ProcessId| is_undisputed && sim.node(it).is_leader() && Self::problem(sim, it).is_none();
+        self.returned = failover.previous.filter(is_sound);
+        self.returned.filter(|_| is_answered)
     }
 
     fn adopt(&mut self, now: Moment, win: &Win) {
         self.has_won_disconnected = Self::problem(now.sim, win.node).is_some();
+    }
+}
+
+fn is_dismissal(now: Moment) -> bool {
+    now.detection.is_some_and(|it| !it.process.is_node())
+}
+
+fn is_lost(now: Moment, leader: ProcessId) -> bool {
+    !now.sim.node(leader).is_leader() || is_dismissal(now) || now.winner.is_some_and(|winner| winner != leader)
+}
+
+/// For a `leader` that had seemed to survive, and is lost after all. A service that was out of action dismisses it only
+/// once it is back, so that repair is part of the cause.
+fn revise_cause(now: Moment, failover: &mut Failover, leader: ProcessId) {
+    revise(now, failover, leader, deposed(now, leader, now.detection));
+    if let Some(stall) = failover.stalls.last().filter(|_| is_dismissal(now)) {
+        failover.cause.faults.merge(&stall.repairs);
     }
 }
 

@@ -52,7 +52,7 @@ fn a_restarted_node_fetches_what_it_missed() {
         let player = play(cluster, "at: 3s, crash: 3; at: 6s, request: x=1; at: 7s, restart: 3", 9);
         assert_story(&player, &["N3 rejoined", "restarted N3", "N3 found the leader", "N3 fetched x=1"]);
         let write = earlier_accounts(&words(&player), player.sim(), 1).accounts.remove(0);
-        assert_eq!(write.rows[1].title, "N1, N2, N4 and N5 stored it", "{cluster}");
+        assert_eq!(write.rows[1].title, "N1, N2, N4 and N5 got a copy", "{cluster}");
     }
 }
 

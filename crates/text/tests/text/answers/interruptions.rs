@@ -315,8 +315,8 @@ fn a_write_is_blocked_only_if_no_possible_leader_can_get_it() {
         player.advance(50 * MILLISECOND);
         player
     };
-    assert_story(&cut(&[3, 4, 5]), &["x=1 isn't confirmed yet", "N1 and N2 stored it"]);
-    assert_story(&cut(&[2, 3, 4, 5]), &["x=1 can't commit", "Only N1 stored it"]);
+    assert_story(&cut(&[3, 4, 5]), &["x=1 isn't confirmed yet", "N1 and N2 got a copy"]);
+    assert_story(&cut(&[2, 3, 4, 5]), &["x=1 can't commit", "Only N1 got a copy"]);
     assert_story(&play("kafka", "at: 2s, isolate: 1; at: 2100ms, request: x=1, to: 1", 3), &["x=1 can't commit"]);
 }
 
@@ -400,4 +400,19 @@ fn the_last_heartbeats_of_one_of_two_leaders_can_still_cause_an_election() {
     let mut player = play("bully, seed: 201", script, 5);
     player.advance(660 * MILLISECOND);
     assert_story(&player, &["paused leader N5", "Waiting for a timeout"]);
+}
+
+#[test]
+fn a_failover_counts_the_messages_of_an_election_that_it_interrupted() {
+    let player = play("bully", "at: 2004ms, timeout_now: 2; at: 2014ms, crash: 5", 4);
+    assert_story(
+        &player,
+        &["N2 continued the previous election", "took 12 messages. 6 Election, 3 OK and 3 Coordinator"],
+    );
+}
+
+#[test]
+fn a_pause_after_a_release_is_not_why_the_lease_moved() {
+    let player = play("lease, first_leader: N1", "at: 2003ms, resign: 1; at: 2014ms, pause: 1", 4);
+    assert_tells(&player, &["told N1 to step down. This was a planned handover", "It found the lease free"]);
 }
