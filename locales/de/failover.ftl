@@ -133,7 +133,7 @@ failover-problem-former-rival = { $rival } führte nicht mehr, aber seine alten 
 failover-problem-handover =
     { $has_successor ->
         [true] Es war eine geplante Übergabe.
-       *[false] Kein Nachfolger stand bereit.
+       *[false] Kein Nachfolger stand fest.
     }
 failover-problem-reconfigured = Die neue Mitgliedschaft unterbrach die Führung von { $leader }.
 failover-problem-forced = { $leader } lief noch, aber das löste eine Wahl aus.

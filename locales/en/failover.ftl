@@ -133,7 +133,7 @@ failover-problem-former-rival = { $rival } had stopped leading, but its old mess
 failover-problem-handover =
     { $has_successor ->
         [true] This was a planned handover.
-       *[false] No successor was ready to take over.
+       *[false] No successor was in place.
     }
 failover-problem-reconfigured = The new membership interrupted { $leader }'s leadership.
 failover-problem-forced = { $leader } was still running, but that started an election.

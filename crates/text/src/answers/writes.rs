@@ -75,7 +75,8 @@ impl Teller<'_> {
     fn fate(&self, trail: &WriteTrail) -> Fate {
         // Copies that were sent before a cut can still arrive.
         let is_spreading = |leader| {
-            let mut copies = self.sim.messages_in_flight().filter(|flight| flight.sent_at == trail.sent.at);
+            let before_cut = trail.sent.at..=self.sim.facts().last_fault_at();
+            let mut copies = self.sim.messages_in_flight().filter(|flight| before_cut.contains(&flight.sent_at));
             copies.any(|it| it.message.from == leader && !self.sim.network().is_linked(leader, it.message.to))
         };
         // Any node that gets a copy, and could be elected, may yet commit the write.

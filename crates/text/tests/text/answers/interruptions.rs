@@ -66,7 +66,7 @@ fn the_wait_after_a_failsafe_check_has_its_own_name() {
 fn the_last_replica_has_nobody_to_hand_over_to() {
     let script = "at: 10s, crash: 2; at: 10s, crash: 3; at: 45s, step_down: 1; at: 50s, crash: 1; at: 100s, restart: 1";
     let player = play("kafka, nodes: 3, settings: {preset: kafka_zookeeper}", script, 130);
-    assert_tells(&player, &["No successor was ready", "No takeover was possible for 55 s"]);
+    assert_tells(&player, &["No successor was in place", "No takeover was possible for 55 s"]);
 }
 
 #[test]

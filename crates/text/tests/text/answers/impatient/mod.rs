@@ -60,7 +60,8 @@ fn begin_episode(player: &mut Player, rng: &mut Pcg) -> (ProcessId, Fault) {
             (node, fault)
         }
         2 => {
-            player.apply_action(Fault::Write(ShortText::new("x=0").unwrap(), Target::Process(leader)));
+            let receiver = Target::Process(pick(rng, &[leader, leader, followers[0]]));
+            player.apply_action(Fault::Write(ShortText::new("x=0").unwrap(), receiver));
             (leader, fault_and_repair(rng, leader).0)
         }
         3 => {
