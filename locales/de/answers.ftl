@@ -81,8 +81,11 @@ answer-blocked =
         [true] war
        *[false] ist
     } blockiert
-answer-during-failover = Ein Failover hatte schon begonnen.
-answer-just-won = { $node } hatte gerade gewonnen
+answer-meanwhile =
+    Das war { $time } nach Beginn des { $is_first ->
+        [true] Laufs
+       *[false] Failovers
+    }.
 answer-group =
     { $is_enough ->
         [true] Eine Mehrheit war noch verbunden
@@ -143,7 +146,7 @@ answer-in-time =
     { $service ->
         [lock] Er erneuerte die Lease rechtzeitig.
         [database] Er erneuerte den Key rechtzeitig.
-        [none] Seine Heartbeats kamen an, bevor bei einem Follower der Timeout ablief.
+        [none] Seine Heartbeats kamen weiter rechtzeitig an.
        *[other] Seine Heartbeats kamen an, bevor seine Session ablaufen konnte.
     }
 answer-rule-majority = Er braucht nur { $needs } der { $total } Stimmen, die eigene mitgezählt.

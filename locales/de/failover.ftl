@@ -17,6 +17,7 @@ failover-service-object =
     }
 failover-store-object = den Store
 failover-label-cause = Was ausfiel
+failover-label-meanwhile = Inzwischen
 failover-label-detection = Wer es bemerkte
 failover-label-setbacks = Was scheiterte
 failover-label-win = Wer gewann
@@ -115,7 +116,7 @@ failover-problem-stopped =
        *[other] Die Heartbeats von { $leader } blieben aus.
     }
 failover-problem-frozen = Der Agent konnte weder die Führung erneuern noch die Arbeit des Knotens stoppen.
-failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Stimmberechtigten, zu wenige für einen Commit.
+failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Stimmberechtigten, zu wenige für neue Commits.
 failover-problem-cut-off = Die Heartbeats von { $leader } erreichten { $nodes } nicht mehr.
 failover-problem-no-service =
     { $service ->
@@ -556,7 +557,7 @@ failover-progress-persisting = { $node } hat genug Stimmen, aber seine eigene z�
 failover-progress-synchronizing = { $node } ist gewählt und muss ein Quorum auf den neuesten Stand bringen, bevor er führen darf.
 failover-progress-service =
     { $service ->
-        [queue] Der erste Client in der Warteschlange führt, sobald er verbunden ist.
+        [queue] Der erste Client in der Warteschlange muss sich neu verbinden, oder seine Session muss ablaufen.
         [partition] Der Controller sucht ein In-Sync-Replikat.
         [database] Die Replikate vergleichen ihre Daten, und das beste holt den Leader-Key.
        *[lock] Die erste Anfrage nach einer freien Lease bekommt sie.
@@ -699,8 +700,8 @@ stall-rows = Die Blockade, Schritt für Schritt
 stall-outcome = Commits nach { $time } wieder möglich
 stall-leader-stayed =
     { $database ->
-        [true] Danach konnte der Primary, { $leader }, nichts committen.
-       *[false] Danach konnte der Leader, { $leader }, nichts committen.
+        [true] Danach konnte der Primary, { $leader }, nichts Neues committen.
+       *[false] Danach konnte der Leader, { $leader }, nichts Neues committen.
     }
 stall-rule =
     { $kind ->

@@ -83,8 +83,11 @@ answer-blocked =
         [true] were
        *[false] are
     } blocked
-answer-during-failover = A failover had already begun.
-answer-just-won = { $node } had just won
+answer-meanwhile =
+    That was { $time } into the { $is_first ->
+        [true] run
+       *[false] failover
+    }.
 answer-group =
     { $is_enough ->
         [true] A majority was still connected
@@ -145,7 +148,7 @@ answer-in-time =
     { $service ->
         [lock] It renewed the lease in time.
         [database] It renewed the key in time.
-        [none] Its heartbeats arrived before any follower timed out.
+        [none] Its heartbeats kept arriving in time.
        *[other] Its heartbeats arrived before its session could expire.
     }
 answer-rule-majority = It needs only { $needs } of the { $total } voters, counting itself.

@@ -17,6 +17,7 @@ failover-service-object =
     }
 failover-store-object = the store
 failover-label-cause = What broke
+failover-label-meanwhile = Meanwhile
 failover-label-detection = Who noticed
 failover-label-setbacks = What failed
 failover-label-win = Who won
@@ -115,7 +116,7 @@ failover-problem-stopped =
        *[other] { $leader }'s heartbeats stopped.
     }
 failover-problem-frozen = The agent could neither renew the leadership nor stop the node's work.
-failover-problem-no-quorum = { $leader } was left with { $reached } of { $total } voters, too few to commit.
+failover-problem-no-quorum = { $leader } was left with { $reached } of { $total } voters, too few to commit new writes.
 failover-problem-cut-off = { $leader }'s heartbeats no longer reached { $nodes }.
 failover-problem-no-service =
     { $service ->
@@ -556,7 +557,7 @@ failover-progress-persisting = { $node } has enough votes, but its own counts on
 failover-progress-synchronizing = { $node } won the vote, and must bring a quorum up to date before it may lead.
 failover-progress-service =
     { $service ->
-        [queue] The first client in the queue will lead once it is connected.
+        [queue] The first client in the queue has to reconnect, or its session has to expire.
         [partition] The controller is looking for an in-sync replica.
         [database] The replicas compare their data, and the best one claims the leader key.
        *[lock] The first claim to reach the service will get the lease.
@@ -699,8 +700,8 @@ stall-rows = The stall, step by step
 stall-outcome = Writes resumed after { $time }
 stall-leader-stayed =
     { $database ->
-        [true] That left the primary, { $leader }, unable to commit.
-       *[false] That left the leader, { $leader }, unable to commit.
+        [true] That left the primary, { $leader }, unable to commit new writes.
+       *[false] That left the leader, { $leader }, unable to commit new writes.
     }
 stall-rule =
     { $kind ->

@@ -12,7 +12,7 @@ use conclave_text::t;
 use leptos::prelude::*;
 
 /// The most rows that an account has.
-const MAX_ROWS: usize = 6;
+const MAX_ROWS: usize = 7;
 /// The height of a row that shows only its title, as in `style/phone_card.css`.
 const FOLDED_ROW_REM: f64 = 1.5;
 const SCROLLER: &str = ".headline-body";
@@ -129,14 +129,18 @@ fn FailoverRow(
     marks: ViewFn,
 ) -> impl IntoView {
     let row = Memo::new(move |_| rows.with(|rows| rows.get(index).cloned()));
+    let number = Memo::new(move |_| {
+        rows.with(|rows| rows.iter().take(index + 1).filter(|row| row.kind != RowKind::Meanwhile).count())
+    });
     move || {
         let Row { kind, mark, title, text, is_alarming, .. } = row.get()?;
         let (class, symbol) = match kind {
             _ if is_alarming => ("alarming", "!".into()),
             RowKind::Cost | RowKind::Impact => ("unnumbered", "=".into()),
             RowKind::Missing => ("unnumbered", "!".into()),
+            RowKind::Meanwhile => ("unnumbered", "+".into()),
             _ if mark.is_none() => ("unnumbered", "…".into()),
-            _ => ("", (index + 1).to_string()),
+            _ => ("", number.get().to_string()),
         };
         let is_current = move || current.get() == index;
         let seek = move || mark.iter().for_each(|&mark| on_seek.run((index, mark)));

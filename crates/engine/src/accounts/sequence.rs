@@ -56,7 +56,7 @@ impl<'a> Accounts<'a> {
     /// failover or a stall has begun since.
     ///
     /// An action belongs to a failover or a stall that names it, unless it had been survived when another fault or
-    /// repair came between the two.
+    /// repair came between the two. Any other fault during a failover belongs to it too.
     pub fn entries(self) -> Vec<Entry<'a>> {
         self.entries_with_actions(usize::MAX)
     }
@@ -64,6 +64,19 @@ impl<'a> Accounts<'a> {
     /// The last of the [`entries`](Self::entries), without the work for earlier actions.
     pub fn latest_entry(self) -> Option<Entry<'a>> {
         self.entries_with_actions(1).pop()
+    }
+
+    /// The faults that came during a `failover`, and that its other rows don't name.
+    pub fn faults_during(self, failover: &Failover) -> Faults {
+        let later = &self.actions()[self.actions().partition_point(|it| it.began < failover.began)..];
+        let during = later.iter().take_while(|it| failover.ended.is_none_or(|ended| it.began <= ended));
+        let faults = during.filter(|it| self.is_during(it, failover)).flat_map(|it| it.actions.all());
+        Faults::of(faults).without(&Entry::Failover(failover).actions())
+    }
+
+    fn is_during(self, account: &ActionAccount, failover: &Failover) -> bool {
+        matches!(account.effect, Effect::Survived(_))
+            && self.failover_during(account.began).is_some_and(|it| it.began == failover.began)
     }
 
     /// Only the latest `count` accounts of actions are included, and the order is right only from the first of them on.
@@ -83,7 +96,8 @@ impl<'a> Accounts<'a> {
                 let end = outages.partition_point(|it| next_change.is_none_or(|next| it.began() < next));
                 let end = end + usize::from(matches!(&account.effect, Effect::Survived(it) if it.settled.is_none()));
                 for (outage, latest) in outages.iter().zip(&mut latest).take(end).skip(first) {
-                    let named = outage.actions();
+                    let is_during = matches!(outage, Entry::Failover(it) if self.is_during(account, it));
+                    let named = if is_during { account.actions.clone() } else { outage.actions() };
                     if named.intersects(&own) || outage.began().at == last.at {
                         *latest = last.max(*latest);
                     }

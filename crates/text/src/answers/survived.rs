@@ -2,21 +2,18 @@
 
 use super::earlier::failover_result;
 use super::{Teller, Told, waiting_row};
-use crate::failover::{Row, RowKind, damage_row, result_row, service_name, was_leader};
+use crate::failover::{Row, RowKind, result_row, service_name, was_leader};
 use crate::formatting::{format_node_set, spell_count};
 use crate::lookup::sentence_case;
 use crate::t;
 use conclave_engine::accounts::actions::{ActionKind, Basis, Challenge, Reach, Situation, Watch};
-use conclave_engine::accounts::failover::{Choice, Failover, Mark};
+use conclave_engine::accounts::failover::Mark;
 use conclave_engine::sim::{NodeSet, ProcessId};
 
 impl Teller<'_> {
     pub(super) fn tell_survived(&self, watch: &Watch) -> Told {
         let situation = &self.account.situation;
-        let failover = self.sim.accounts().failover_during(self.account.began).filter(|it| !it.is_stall);
-        let Some(leader) = situation.leader.filter(|_| failover.is_none()) else {
-            return self.tell_leaderless(failover);
-        };
+        let Some(leader) = situation.leader else { return self.tell_leaderless() };
         let mut rows = vec![self.action_row(self.describe_reach(watch.reach, leader))];
         rows.extend(watch.challenge.map(|challenge| self.challenge_row(challenge, leader)));
         let mark = watch.settled.or(watch.challenge.map(|it| it.mark)).unwrap_or(self.account.began);
@@ -44,11 +41,11 @@ impl Teller<'_> {
         Told { title: Some(title), result, rows }
     }
 
-    /// Single-decree Paxos has no leader to lose, and a `failover` has lost it already.
-    fn tell_leaderless(&self, failover: Option<&Failover>) -> Told {
-        let context = failover.and_then(|it| it.previous).map(|_| t!("answer-during-failover").into());
-        let (result, row) = match (failover.or(self.sim.accounts().latest_failover()), self.account.situation.basis) {
-            (Some(failover), _) => (failover_result(failover), self.failover_row(failover)),
+    /// Single-decree Paxos has no leader to lose. Elsewhere, another action at the same instant has begun a failover.
+    fn tell_leaderless(&self) -> Told {
+        let failover = self.sim.accounts().failover_after(self.account.began).or(self.sim.accounts().latest_failover());
+        let (result, row) = match (failover, self.account.situation.basis) {
+            (Some(failover), _) => (failover_result(failover), result_row(self.words, self.sim, failover)),
             (None, Basis::Majority { has, needs, total }) => {
                 let title = t!("answer-group", is_enough = has >= needs);
                 let text = t!("answer-group-size", has, needs, total);
@@ -56,28 +53,11 @@ impl Teller<'_> {
             }
             (None, _) => (String::new(), None),
         };
-        let damage = failover.and_then(|failover| damage_row(self.words, self.sim, failover));
         Told {
-            title: failover.and_then(Failover::winner).map(|_| result.clone()),
+            title: None,
             result: result + ".",
-            rows: [self.action_row(context.unwrap_or_default())].into_iter().chain(row).chain(damage).collect(),
+            rows: [self.action_row(String::new())].into_iter().chain(row).collect(),
         }
-    }
-
-    /// How the failover went on. If the action took a better candidate away, that is the reason for the win.
-    fn failover_row(&self, failover: &Failover) -> Option<Row> {
-        let mut row = Row { is_routine: false, ..result_row(self.words, self.sim, failover)? };
-        let Some(win) = &failover.win else { return Some(row) };
-        let is_target = |node| self.account.actions.all().iter().any(|it| it.action.applies_to(node));
-        // Only a fixed order shows that an absent node would have won.
-        let is_ranked = matches!(win.choice, Choice::HighestId(_) | Choice::Rank { .. } | Choice::Appointed(..));
-        let was_favorite = is_ranked && win.absent.iter().any(|it| is_target(it.0));
-        if win.mark < self.account.began {
-            row.title = t!("answer-just-won", node = win.node);
-        } else if let Some(absences) = row.more.last_mut().filter(|_| was_favorite) {
-            std::mem::swap(&mut row.text, absences);
-        }
-        Some(row)
     }
 
     /// What the action did to the links and nodes that the leader depends on.

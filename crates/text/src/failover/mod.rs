@@ -28,6 +28,8 @@ pub(crate) use messages::{describe_kinds, messages_row};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RowKind {
     Cause,
+    /// The actions that came during a failover, and that no other row names.
+    Meanwhile,
     Detection,
     Setbacks,
     Win,
@@ -61,6 +63,7 @@ impl RowKind {
     pub fn label(self) -> &'static str {
         match self {
             RowKind::Cause => t!("failover-label-cause"),
+            RowKind::Meanwhile => t!("failover-label-meanwhile"),
             RowKind::Detection => t!("failover-label-detection"),
             RowKind::Setbacks => t!("failover-label-setbacks"),
             RowKind::Win => t!("failover-label-win"),
@@ -143,7 +146,7 @@ pub struct Account {
     /// Such as "N3 took over after 880 ms". [`tell`] leaves it out until the failover has ended.
     pub outcome: Option<String>,
     pub rows: Vec<Row>,
-    /// Where the time went. Empty until there is a winner, and if the leader carried on without an outage.
+    /// Where the time went. Empty until there is a winner, and if the leader carried on.
     pub phases: Vec<TimeSpent>,
 }
 
@@ -184,11 +187,9 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
     if failover.is_detected_late() {
         rows.swap(1, 2);
     }
-    let is_harmless = failover.is_recovery() && sim.accounts().cost(failover).outage == 0;
-    let phases =
-        failover.winner().filter(|_| !is_harmless).map(|_| sim.accounts().phases(failover)).unwrap_or_default();
+    let phases = failover.winner().filter(|_| !failover.is_recovery()).map(|_| sim.accounts().phases(failover));
     Account {
-        phases: phases.into_iter().map(|phase| TimeSpent::new(sim, failover, phase)).collect(),
+        phases: phases.into_iter().flatten().map(|phase| TimeSpent::new(sim, failover, phase)).collect(),
         ..Account::new(sim, teller.outcome(), rows)
     }
 }
@@ -197,11 +198,6 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
 pub(crate) fn result_row(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
     let teller = Teller { words, sim, failover, service: service_kind(sim) };
     teller.win().or_else(|| teller.missing()).or_else(|| teller.progress())
-}
-
-/// The data that a failover has lost or put at risk. Its other costs count from its own cause, so only its own rows tell them.
-pub(crate) fn damage_row(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Option<Row> {
-    Teller { words, sim, failover, service: service_kind(sim) }.cost_rows().into_iter().find(|row| row.is_alarming)
 }
 
 /// The catalogs' selector for what keeps track of the leader.

@@ -36,7 +36,7 @@ pub fn explain_answer(words: &Words, sim: &dyn Simulation, account: &Account) ->
     let mut sections = expand_rows(words, sim, account, true, &|explainer, row| {
         let Some(mark) = row.mark.filter(|_| !matches!(row.kind, RowKind::Result | RowKind::Margin)) else { return };
         explainer.add_step(mark);
-        if row.kind != RowKind::Action {
+        if !matches!(row.kind, RowKind::Action | RowKind::Data) {
             explainer.trace_causes(Some(mark.event));
         }
     });

@@ -210,7 +210,7 @@ fn two_minority_leaders_are_both_reported_without_a_quorum() {
     }
     sim.inject(Initiator::User, &Fault::Isolate(Target::Leader));
     let account = raft_headline(sim.as_ref()).account.unwrap();
-    assert!(account.rows[0].text.ends_with("1 of 5 voters, too few to commit."), "{account:?}");
+    assert!(account.rows[0].text.ends_with("1 of 5 voters, too few to commit new writes."), "{account:?}");
 }
 
 #[test]

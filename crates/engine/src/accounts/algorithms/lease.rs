@@ -1,6 +1,6 @@
 //! Why a lease expires, and who gets it next.
 
-use super::{Explained, Rules, Waited, is_on, setting};
+use super::{Explained, Rules, Waited, has_same_term, is_on, setting};
 use crate::accounts::blame::{Blame, Wait};
 use crate::accounts::failover::{Choice, Failover, Means, Obstacle, PhaseKind, Problem, Silence, Stall};
 use crate::accounts::strategies::{Service, reader};
@@ -54,7 +54,7 @@ fn choice(sim: &dyn Simulation, failover: &Failover, node: ProcessId) -> Option<
     let holds_lease = failover
         .detection
         .is_some_and(|it| it.process == node && matches!(it.means, Means::OwnLease | Means::SteppedDown(_)));
-    if state.as_ref().map_or(holds_lease, |state| state.has_kept_key) {
+    if state.as_ref().map_or(holds_lease || has_same_term(sim), |state| state.has_kept_key) {
         return Some(Choice::KeptKey);
     }
     if failover.previous == Some(node) {

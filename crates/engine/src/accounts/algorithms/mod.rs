@@ -72,6 +72,11 @@ pub(super) fn setting(sim: &dyn Simulation, id: &str) -> Option<Value> {
     Some(sim.setting(process, field_by_id(sim.setting_fields(), id)?.key))
 }
 
+/// Whether the node that has just won was the previous leader too, under the same lease or session.
+fn has_same_term(sim: &dyn Simulation) -> bool {
+    matches!(sim.facts().tenures(), [.., old, new] if (old.process, old.term) == (new.process, new.term))
+}
+
 pub(super) fn is_on(sim: &dyn Simulation, id: &str) -> bool {
     setting(sim, id) == Some(Value::Bool(true))
 }

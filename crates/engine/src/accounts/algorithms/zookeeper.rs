@@ -1,6 +1,6 @@
 //! Why a client of the recipe loses its session, and who is next.
 
-use super::{Explained, Rules, Waited};
+use super::{Explained, Rules, Waited, has_same_term};
 use crate::accounts::blame::{Blame, Wait};
 use crate::accounts::failover::{Choice, Failover, PhaseKind};
 use crate::accounts::strategies::{Service, reader};
@@ -34,7 +34,7 @@ fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, _: NodeSet) -> O
 }
 
 fn choice(sim: &dyn Simulation, _: &Failover, node: ProcessId) -> Option<Choice> {
-    if matches!(sim.facts().tenures(), [.., old, new] if (old.process, old.term) == (new.process, new.term)) {
+    if has_same_term(sim) {
         return Some(Choice::KeptSession);
     }
     let CoordinationState::Session { sequence, .. } = sim.inspect(node).coordination? else { return None };

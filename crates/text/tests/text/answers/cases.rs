@@ -143,13 +143,13 @@ fn a_primary_that_still_confirms_writes_is_not_called_absent() {
 }
 
 #[test]
-fn an_action_during_a_failover_belongs_to_it_only_if_it_affects_it() {
+fn an_action_during_a_failover_is_named_once_whether_or_not_it_affects_it() {
     let blocking = play("raft, nodes: 3", "at: 2s, crash: leader; at: 2010ms, crash: follower", 3);
     assert_story(&blocking, &["No node can take over"]);
-    assert_eq!(earlier(&blocking), Vec::<String>::new());
+    assert!(earlier(&blocking).is_empty() && !story(&blocking).contains("into the failover"));
     let harmless = play("raft", "at: 2s, crash: leader; at: 2010ms, drift: 2, rate: +20%", 3);
-    assert_story(&harmless, &["The scenario set the clock on N2", "won term 2"]);
-    assert!(earlier(&harmless)[0].starts_with("The scenario crashed leader"));
+    assert_story(&harmless, &["crashed leader", "The scenario set the clock on N2", "won term 2"]);
+    assert!(earlier(&harmless).is_empty());
 }
 
 #[test]

@@ -49,7 +49,7 @@ pub fn assert_story(player: &Player, parts: &[&str]) {
 pub fn assert_short(player: &Player) {
     let Some(account) = answer(&words(player), player.sim()).account else { return };
     let context = || format!("{}\n{:?}", story(player), player.recording().actions);
-    assert!(account.rows.len() <= 6, "{}", context());
+    assert!(account.rows.len() <= 7, "{}", context());
     for row in account.rows.iter().filter(|_| player.sim().elects_leader()) {
         let text = row.in_full();
         assert!(!row.title.is_empty() && !row.text.contains(". "), "{}", context());

@@ -112,10 +112,9 @@ fn a_stopped_candidate_did_not_give_up_and_its_leader_did_not_carry_on() {
 fn a_second_crash_says_what_the_failover_waits_for_and_who_was_missing() {
     let mut player = play("bully", "at: 2s, crash: N5; at: 2050ms, crash: N4", 2);
     player.advance(100 * MILLISECOND);
-    assert_story(&player, &["The scenario crashed N4. A failover had already begun.", "Waiting for a timeout"]);
-    assert_eq!(earlier(&player), ["The scenario crashed leader N5. No winner yet."]);
+    assert_story(&player, &["crashed leader N5", "The scenario crashed N4", "Waiting for a timeout"]);
     player.advance(2 * SECOND);
-    assert_story(&player, &["The scenario crashed N4", "N3 won. It couldn't reach", "N4"]);
+    assert_tells(&player, &["N3 won", "It couldn't reach N4 and N5 (down)"]);
 }
 
 #[test]
@@ -186,11 +185,11 @@ fn a_holder_that_stepped_down_takes_its_own_lease_without_a_race() {
 }
 
 #[test]
-fn a_fault_during_a_failover_is_not_charged_for_its_outage() {
-    let player = play("raft, first_leader: N1", "at: 2s, pause: N1; at: 2010ms, crash: N2", 4);
-    assert_story(&player, &["crashed N2", "won term"]);
-    assert!(!story(&player).contains("could commit"), "{}", story(&player));
-    assert_tells(&player, &["paused leader N1", "No new write could commit for", "N1 is paused"]);
+fn the_faults_during_a_failover_share_a_row_of_it_and_hide_nothing() {
+    let player = play("lease, first_leader: N1", "at: 2s, pause: N1; at: 2010ms, crash: N2; at: 2050ms, pause: N3", 9);
+    let row = "crashed N2 and paused N3. That was 50 ms into the failover";
+    assert_story(&player, &["took over after", "paused leader N1", row, "noticed", "leaderless for", "N1 is paused"]);
+    assert_eq!(earlier(&player), Vec::<String>::new());
 }
 
 #[test]
@@ -236,16 +235,9 @@ fn a_successor_that_crashed_had_been_told_to_campaign() {
 }
 
 #[test]
-fn a_fault_beside_a_paused_leader_is_titled_by_the_takeover() {
-    let player = play("lease, first_leader: N1", "at: 2s, pause: N1; at: 2050ms, crash: N3", 9);
-    assert!(story(&player).lines().next().unwrap().ends_with(" took over"), "{}", story(&player));
-}
-
-#[test]
-fn a_fault_during_the_first_election_is_not_charged_for_the_startup() {
+fn a_fault_during_the_first_election_is_told_as_part_of_it() {
     let player = play("raft, first_leader: N1", "at: 10ms, crash: N3", 2);
-    assert_story(&player, &["crashed N3", "N1 won"]);
-    assert!(!story(&player).contains("could commit"), "{}", story(&player));
+    assert_story(&player, &["The cluster started", "crashed N3. That was 10 ms into the run", "N1 won"]);
 }
 
 #[test]
@@ -304,7 +296,7 @@ fn a_write_says_that_it_waited_for_the_isr_to_shrink() {
 #[test]
 fn a_split_brain_that_outlasts_a_short_heal_is_not_told_as_over() {
     let player = play("bully", "at: 2s, isolate: N1; at: 4s, heal: true; at: 4001ms, isolate: N1", 6);
-    assert_story(&player, &["isolated N1", "More than one leader can write"]);
+    assert_story(&player, &["isolated leader N1", "More than one leader can write"]);
 }
 
 #[test]
@@ -415,4 +407,10 @@ fn a_failover_counts_the_messages_of_an_election_that_it_interrupted() {
 fn a_pause_after_a_release_is_not_why_the_lease_moved() {
     let player = play("lease, first_leader: N1", "at: 2003ms, resign: 1; at: 2014ms, pause: 1", 4);
     assert_tells(&player, &["told N1 to step down. This was a planned handover", "It found the lease free"]);
+}
+
+#[test]
+fn a_late_renewal_won_no_race() {
+    let player = play("lease, first_leader: N1", "at: 6066ms, pause: 1; at: 8700ms, resume: 1", 10);
+    assert_story(&player, &["N1 came back and won again", "The lease still named it"]);
 }

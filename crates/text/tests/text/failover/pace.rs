@@ -7,7 +7,10 @@ use conclave_text::failover::{RowKind, tell};
 fn a_forced_timeout_that_ends_a_wait_is_named() {
     let script =
         "at: 1s, crash: 4; at: 1s, crash: 5; at: 1500ms, cut: {from: 2, to: 1, one_way: true}; at: 4s, timeout_now: 3";
-    assert_tells(&play("raft, first_leader: 1", script, 5), &["too few to commit", "forced N3 to time out.", "N3 won"]);
+    assert_tells(
+        &play("raft, first_leader: 1", script, 5),
+        &["too few to commit new writes", "forced N3 to time out.", "N3 won"],
+    );
 }
 
 #[test]

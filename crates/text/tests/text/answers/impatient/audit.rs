@@ -7,7 +7,7 @@ use conclave_engine::sim::cluster::term_and_role::RoleState;
 use conclave_engine::sim::journal::Mark;
 use conclave_engine::sim::{Event, EventKind, Fault, Micros, Note, ProcessId, Role, Simulation};
 use conclave_text::answers::{earlier_accounts, tell_entry};
-use conclave_text::failover::Row;
+use conclave_text::failover::{Row, RowKind};
 use conclave_text::{format_duration, printed_span};
 
 const WINS: [&str; 6] = [" won", " took over", " was promoted", " acquired ", " was appointed", " was next in the"];
@@ -214,7 +214,10 @@ pub fn check_story(player: &Player, is_settled: bool) -> Result<(), String> {
     let folded = earlier_accounts(&words, sim, 50).accounts;
     let last_action = sim.history().actions.last().map_or(0, |action| action.at);
     let answers_last_action = |entry: &Entry| {
-        entry.began().at >= last_action || entry.actions().all().iter().any(|it| it.mark.at == last_action)
+        let rows = accounts.last().into_iter().flatten();
+        entry.began().at >= last_action
+            || entry.actions().all().iter().any(|it| it.mark.at == last_action)
+            || rows.filter(|it| it.kind == RowKind::Meanwhile).any(|it| it.mark.is_some_and(|it| it.at == last_action))
     };
     let verdict = if folded.iter().any(|it| it.result.is_empty()) {
         Err("a folded line has no result".into())
