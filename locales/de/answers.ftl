@@ -81,11 +81,6 @@ answer-blocked =
         [true] war
        *[false] ist
     } blockiert
-answer-meanwhile =
-    Das war { $time } nach Beginn des { $is_first ->
-        [true] Laufs
-       *[false] Failovers
-    }.
 answer-group =
     { $is_enough ->
         [true] Eine Mehrheit war noch verbunden

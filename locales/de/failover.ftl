@@ -156,6 +156,11 @@ failover-problem-outdated = { $node } reagierte auf eine alte Nachricht, die auf
 failover-problem-unannounced = { $node } erhielt das Ergebnis der letzten Wahl nicht rechtzeitig
 failover-problem-removed = { $node } erfuhr nie von seiner Entfernung und lief ohne Heartbeats in einen Timeout.
 failover-problem-skipped = Die Wahl von { $leader } war ohne { $node } zu Ende gegangen
+failover-meanwhile =
+    Das war { $time } nach Beginn des { $is_first ->
+        [true] Laufs
+       *[false] Failovers
+    }.
 failover-later = { $time } später
 failover-gave-up =
     { $service ->

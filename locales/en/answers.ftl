@@ -83,11 +83,6 @@ answer-blocked =
         [true] were
        *[false] are
     } blocked
-answer-meanwhile =
-    That was { $time } into the { $is_first ->
-        [true] run
-       *[false] failover
-    }.
 answer-group =
     { $is_enough ->
         [true] A majority was still connected

@@ -156,6 +156,11 @@ failover-problem-outdated = { $node } acted on an old message that had been held
 failover-problem-unannounced = { $node } didn't get the last election's result in time
 failover-problem-removed = { $node } never learned of its removal, and timed out without heartbeats.
 failover-problem-skipped = { $leader }'s election had ended without { $node }
+failover-meanwhile =
+    That was { $time } into the { $is_first ->
+        [true] run
+       *[false] failover
+    }.
 failover-later = { $time } later
 failover-gave-up =
     { $service ->

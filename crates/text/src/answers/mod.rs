@@ -14,7 +14,6 @@ use crate::failover::{Account, FaultNamer, Row, RowKind, messages_row, service_k
 use crate::formatting::{format_duration, format_list, printed_span};
 use crate::headline::{Headline, Severity, headline};
 use crate::lookup::{Words, sentence_case};
-use crate::names::with_names;
 use crate::store_damage::{damage_title, describe_damage, describe_rejection, rejection_title};
 use crate::store_writes::recent_fenced_write;
 use crate::t;
@@ -38,10 +37,10 @@ pub fn answer(words: &Words, sim: &dyn Simulation) -> Headline {
             keeps_title &= action.is_fault_or_repair() || headline.severity >= Severity::Corruption;
             tell_entry(words, sim, &entry, true)
         }
-        _ if let Some(account) = headline.account.take() => {
-            return Headline { account: Some(with_meanwhile(words, sim, &entry, account)), ..headline };
+        Entry::Failover(failover) if let Some(account) = headline.account.take() => {
+            return Headline { account: Some(account.with_meanwhile(words, sim, failover)), ..headline };
         }
-        _ if sim.accounts().challenger().is_some() => return headline,
+        _ if headline.account.is_some() || sim.accounts().challenger().is_some() => return headline,
         _ => tell_entry(words, sim, &entry, true),
     };
     account.outcome = account.outcome.filter(|_| !keeps_title);
@@ -68,32 +67,13 @@ pub fn answer(words: &Words, sim: &dyn Simulation) -> Headline {
 /// Tells any account of `sim`, with the scenario's names. Only the `is_latest` one speaks of the present.
 pub fn tell_entry(words: &Words, sim: &dyn Simulation, entry: &Entry, is_latest: bool) -> Account {
     match entry {
-        Entry::Failover(failover) => with_meanwhile(words, sim, entry, tell(words, sim, failover)),
+        Entry::Failover(failover) => tell(words, sim, failover).with_meanwhile(words, sim, failover),
         Entry::Stall(stall) => tell_stall(words, sim, stall),
         Entry::Action(account) => {
             let told = Teller::new(words, sim, account, is_latest).tell();
             Account::new(sim, told.title, told.rows)
         }
     }
-}
-
-/// Adds a row for the faults that came during a failover, at the time of the latest.
-fn with_meanwhile(words: &Words, sim: &dyn Simulation, entry: &Entry, mut account: Account) -> Account {
-    let Entry::Failover(failover) = entry else { return account };
-    let faults = sim.accounts().faults_during(failover);
-    let title = FaultNamer { words, sim, leader: failover.previous }.name(&faults);
-    let Some((title, last)) = title.zip(faults.all().last()) else { return account };
-    let time = printed_span(failover.since.at, last.mark.at);
-    let text = t!("answer-meanwhile", is_first = failover.previous.is_none(), time = format_duration(time));
-    let row = Row::new(
-        RowKind::Meanwhile,
-        Some(last.mark),
-        with_names(sim, title),
-        Vec::from_iter((time > 0).then_some(text)),
-    );
-    let position = account.rows.iter().take_while(|it| it.mark.is_some_and(|mark| mark <= last.mark)).count();
-    account.rows.insert(position, row);
-    account
 }
 
 /// Whether the account tells of a write that was lost after its client had a confirmation.

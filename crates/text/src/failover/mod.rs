@@ -6,6 +6,7 @@ mod cost;
 mod cost_facts;
 mod detection;
 mod faults;
+mod meanwhile;
 mod messages;
 mod phases;
 mod progress;

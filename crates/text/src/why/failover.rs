@@ -16,7 +16,8 @@ use conclave_engine::sim::{CompactSort, Event, EventId, EventKind, LossReason, R
 
 pub(super) fn sections(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Vec<Section> {
     let is_latest = sim.accounts().latest_failover().is_some_and(|latest| latest.began == failover.began);
-    expand_rows(words, sim, &tell(words, sim, failover), is_latest, &|explainer, row| explainer.expand(failover, row))
+    let account = tell(words, sim, failover).with_meanwhile(words, sim, failover);
+    expand_rows(words, sim, &account, is_latest, &|explainer, row| explainer.expand(failover, row))
 }
 
 pub(super) fn stall_sections(words: &Words, sim: &dyn Simulation, stall: &WriteStall) -> Vec<Section> {
@@ -92,6 +93,7 @@ impl Explainer<'_> {
                 let cost = self.sim.accounts().cost(failover);
                 self.add_step_down(cost.step_down.filter(|_| cost.gave_up));
             }
+            (RowKind::Meanwhile, _) => self.add_faults(&self.sim.accounts().faults_during(failover)),
             (RowKind::Detection, Some(mark)) => {
                 self.add_step(mark);
                 self.trace_causes(Some(mark.event));
