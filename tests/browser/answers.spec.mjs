@@ -16,6 +16,20 @@ test("the story, Details and screen readers answer a follower's crash", async ({
   await expect(page.locator(".why-panel")).toContainText("One follower to spare");
 });
 
+test("a second fault is an unnumbered row of the failover, and Details has it too", async ({ page }) => {
+  const play = new PlayPage(page);
+  await play.open();
+  await play.crashLeader();
+  await play.seek(950);
+  await play.press("2");
+  await play.crashButton.click();
+  await play.seek(3000);
+  await expect(play.failoverRows).toContainText([/^1You crashed leader N1/, /^\+You crashed N2/, /^2N\d noticed/]);
+  await expect(play.earlierLines).toHaveCount(0);
+  await play.whyButton.click();
+  await expect(page.locator(".why-panel")).toContainText("You crashed N2. That was");
+});
+
 test("earlier accounts fold into lines that open, and lost data keeps its mark", async ({ page }) => {
   const play = new PlayPage(page);
   await play.open("#/play/lease?timing=patroni&n=3&t=20s", { firstVisit: true });
