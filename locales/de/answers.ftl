@@ -34,6 +34,7 @@ answer-result-failover =
         [again] gewann erneut
        *[takeover] übernahm
     }
+answer-result-no-takeover = Kein anderer Knoten hat übernommen
 answer-result-survived = { $leader } machte weiter.
 answer-result-blocked = Schreiben war blockiert.
 answer-result-stall =

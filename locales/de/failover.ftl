@@ -404,7 +404,7 @@ failover-obstacle-absent =
     die Knoten { $past ->
         [true] warteten
        *[false] warten
-    } auf ihren Favoriten { $node } oder auf ihren Timeout
+    } vergeblich auf ihren Favoriten { $node }
 failover-obstacle-backoff =
     { $past ->
         [true] nach der Reparatur verzögerte der TCP-Backoff die Neuübertragung

@@ -36,6 +36,7 @@ answer-result-failover =
         [again] won again
        *[takeover] took over
     }
+answer-result-no-takeover = No other node has taken over
 answer-result-survived = { $leader } carried on.
 answer-result-blocked = Writes were blocked.
 answer-result-stall =

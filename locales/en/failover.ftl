@@ -403,7 +403,7 @@ failover-obstacle-unconfirmed =
 failover-obstacle-absent =
     { $past ->
         [true] the nodes that expected { $node } to lead were left waiting
-       *[false] the nodes that expect { $node } to lead will wait until they time out
+       *[false] the nodes that expect { $node } to lead will wait until they give up
     }
 failover-obstacle-backoff =
     { $past ->

@@ -35,7 +35,7 @@ test("earlier accounts fold into lines that open, and lost data keeps its mark",
   await play.open("#/play/lease?timing=patroni&n=3&t=20s", { firstVisit: true });
   await play.press("c");
   await play.writeButtons.click();
-  await expect(play.earlierLines).toHaveText([/You isolated primary N\d\. No winner yet/]);
+  await expect(play.earlierLines).toHaveText([/You isolated primary N\d\. No other node has taken over/]);
   await play.play();
   await playUntil(page, () => expect(play.title).toHaveText("x=1 was lost"));
   await play.pause();

@@ -134,7 +134,7 @@ test("a node's context menu works with the mouse and the keyboard", async ({ pag
     await play.press("Enter");
     await play.revealMenuItem("Wipe disk");
     await play.menuItem("Wipe disk").click();
-    await play.expectLastAction(/wiped the disk on N1/);
+    await play.expectLastAction(/crashed N1 and wiped its disk/);
     await expect(play.unguaranteedProperties.first()).toBeAttached();
   });
 });

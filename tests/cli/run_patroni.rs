@@ -29,7 +29,7 @@ fn a_wiped_standby_explains_the_missing_failover() {
     let script = "{at: 35s, crash: 1}, {at: 36s, wipe: 2}, {at: 37s, restart: 2}";
     assert_in_order(
         &report("synchronous_mode: true", "100s", script),
-        &["No node can take over", "wiped the disk on N2", "synchronous standby"],
+        &["No node can take over", "crashed N2 and wiped its disk", "synchronous standby"],
     );
 }
 

@@ -71,7 +71,7 @@ catalogs! {
     "common" "controls" "counterexamples" "diagnosis" "errors" "failover" "glossary" "grade" "header" "headline" "lab" "learn" "logs" "panels" "pseudocode" "reference" "scenarios" "share" "stage" "why"
     "raft" "paxos" "zab" "bully" "zookeeper" "lease" "appointed" "ring"
     "authoring" "board" "custom" "editor" "code_course" "site_search" "compare" "steps" "warnings" "system" "designs"
-    "answers" "values" "scorecard"
+    "answers" "hints" "values" "scorecard"
 }
 
 /// Adds the messages of a catalog, replacing any with the same id. `language` is a BCP 47 tag and selects the plural rules.

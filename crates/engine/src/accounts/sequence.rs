@@ -33,7 +33,8 @@ impl Entry<'_> {
     pub fn actions(&self) -> Faults {
         let parts: Vec<&Faults> = match self {
             Entry::Failover(failover) => {
-                let obstacles = failover.stalls.last().into_iter().flat_map(|it| [&it.faults, &it.repairs]);
+                let told = failover.stalls.last().filter(|it| it.ended.is_none() || failover.first_setback().is_some());
+                let obstacles = told.into_iter().flat_map(|it| [&it.faults, &it.repairs]);
                 let defeats = failover.defeats().map(|(attempt, ..)| &attempt.faults);
                 let recovery = failover.win.iter().filter_map(|win| match &win.choice {
                     Choice::Recovered(repairs) => Some(repairs),

@@ -91,7 +91,12 @@ fn fold(words: &Words, sim: &dyn Simulation, entry: &Entry) -> FoldedAccount {
 
 /// Such as "N4 took over".
 pub(super) fn failover_result(failover: &Failover) -> String {
-    let Some(win) = &failover.win else { return t!("failover-undecided", is_reunion = failover.is_reunion()) };
+    let has_begun = failover.detection.is_some() || failover.previous.is_none() || failover.is_reunion();
+    let win = match &failover.win {
+        Some(win) => win,
+        None if has_begun => return t!("failover-undecided", is_reunion = failover.is_reunion()),
+        None => return t!("answer-result-no-takeover").into(),
+    };
     let result = match failover.previous {
         None => "first",
         _ if failover.is_recovery() || win.was_leading && win.has_led_throughout => "kept",

@@ -25,8 +25,13 @@ impl FaultNamer<'_> {
         for initiator in [Initiator::Script, Initiator::User] {
             let actions: Vec<&Action> =
                 faults.all().iter().map(|fault| &fault.action).filter(|it| it.initiator == initiator).collect();
-            let clauses: Vec<String> =
-                actions.chunk_by(|a, b| share_clause(a, b)).map(|group| self.clause(group)).collect();
+            // Only the first clause about the leader calls it that.
+            let first = actions.iter().find(|it| has_only_target(it) && it.target == self.leader);
+            let clause = |group: &[&Action]| {
+                let is_repeat = has_only_target(group[0]) && first.is_some_and(|it| it.at < group[0].at);
+                FaultNamer { leader: self.leader.filter(|_| !is_repeat), ..*self }.clause(group)
+            };
+            let clauses: Vec<String> = actions.chunk_by(|a, b| share_clause(a, b)).map(clause).collect();
             let did = match clauses.len() {
                 0 => continue,
                 1..=MAX_CLAUSES => format_list(&clauses),

@@ -17,7 +17,7 @@ mod win;
 pub use phases::{TimeSpent, describe_phase, phase_name};
 pub use stall::tell_stall;
 
-use crate::formatting::join_sentences;
+use crate::formatting::{join_sentences, printed_span};
 use crate::lookup::Words;
 use crate::names::Names;
 use crate::t;
@@ -190,7 +190,12 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
     }
     let phases = failover.winner().filter(|_| !failover.is_recovery()).map(|_| sim.accounts().phases(failover));
     Account {
-        phases: phases.into_iter().flatten().map(|phase| TimeSpent::new(sim, failover, phase)).collect(),
+        phases: phases
+            .into_iter()
+            .flatten()
+            .filter(|it| printed_span(it.from, it.until) > 0)
+            .map(|phase| TimeSpent::new(sim, failover, phase))
+            .collect(),
         ..Account::new(sim, teller.outcome(), rows)
     }
 }

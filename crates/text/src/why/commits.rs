@@ -7,7 +7,7 @@ use crate::formatting::{format_duration, format_nodes, format_number};
 use crate::t;
 use conclave_engine::sim::cluster::term_and_role::Term;
 use conclave_engine::sim::network::message::Purpose;
-use conclave_engine::sim::{ProcessId, Status};
+use conclave_engine::sim::{LogKind, ProcessId, Status};
 
 impl<'a> Explainer<'a> {
     /// Explains whether the entry at `index` (1-based) in the process's log is committed and, if not, which nodes lack
@@ -20,7 +20,7 @@ impl<'a> Explainer<'a> {
             let text = t!("why-entry-committed", node = process, index = format_number(index));
             return self.add_note_citing(RuleTopic::Committing, text);
         }
-        let has_entry = |node: &ProcessId| self.entry(*node, index).is_some_and(|(other_term, _)| other_term == term);
+        let has_entry = |node: &ProcessId| self.shares_entry(process, *node, index);
         let members = self.sim.members();
         let voters = self.nodes().filter(|&node| members.may_vote(node));
         let (holders, others): (Vec<ProcessId>, Vec<ProcessId>) = voters.partition(has_entry);
@@ -41,8 +41,17 @@ impl<'a> Explainer<'a> {
 
     /// A node that knows that the process's entry at `index` is committed.
     pub(super) fn node_aware_of_commit(&self, process: ProcessId, index: u64) -> Option<ProcessId> {
-        let (term, _) = self.entry(process, index)?;
-        self.nodes().find(|&node| self.entry(node, index) == Some((term, true)))
+        let is_committed = |node| self.entry(node, index).is_some_and(|(_, is_committed)| is_committed);
+        self.nodes().find(|&node| is_committed(node) && self.shares_entry(process, node, index))
+    }
+
+    /// Whether `other` has the process's entry at `index`. In Paxos, a value keeps its slot under a new ballot.
+    fn shares_entry(&self, process: ProcessId, other: ProcessId, index: u64) -> bool {
+        let slots = |node| self.sim.node(node).log().filter(|log| log.kind() == LogKind::Slots);
+        let value = |node| slots(node)?.get(usize::try_from(index.checked_sub(1)?).ok()?)?.value;
+        let term = |node| self.entry(node, index).map(|(term, _)| term);
+        term(process).is_some() && term(other) == term(process)
+            || value(process).is_some_and(|it| value(other) == Some(it))
     }
 
     /// The term of the process's entry at `index`, and whether the process knows that it is committed.

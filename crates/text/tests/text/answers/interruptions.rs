@@ -2,8 +2,9 @@
 
 use super::helpers::{CLUSTERS, advance_timeouts, assert_story, earlier, story};
 use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
-use conclave_engine::sim::{Event, EventKind, Fault, MILLISECOND, ResumeOrder, SECOND, Simulation, Target};
+use conclave_engine::sim::{Event, EventKind, Fault, MILLISECOND, ProcessId, ResumeOrder, SECOND, Simulation, Target};
 use conclave_text::answers::earlier_accounts;
+use conclave_text::why::{Question, explain};
 use conclave_text::{Topic, describe_event};
 
 #[test]
@@ -375,15 +376,12 @@ fn a_revoked_appointment_is_no_win_whether_it_arrives_before_or_after_the_next()
 }
 
 #[test]
-fn a_leader_that_gives_up_its_place_or_is_back_in_time_does_not_await_its_expiry() {
+fn a_leader_that_gives_up_its_place_does_not_await_its_expiry() {
     for cluster in ["zookeeper", "lease"] {
         let mut player = play(&format!("{cluster}, first_leader: N1"), "at: 5s, resign: 1; at: 5001ms, pause: 1", 5);
         player.advance(2 * MILLISECOND);
         assert!(story(&player).ends_with("Not noticed yet."), "{}", story(&player));
     }
-    let mut player = play("kafka", "at: 5s, isolate: S1; at: 5500ms, heal: true", 5);
-    player.advance(501 * MILLISECOND);
-    assert!(story(&player).ends_with("Not noticed yet."), "{}", story(&player));
 }
 
 #[test]
@@ -413,4 +411,30 @@ fn a_pause_after_a_release_is_not_why_the_lease_moved() {
 fn a_late_renewal_won_no_race() {
     let player = play("lease, first_leader: N1", "at: 6066ms, pause: 1; at: 8700ms, resume: 1", 10);
     assert_story(&player, &["N1 came back and won again", "The lease still named it"]);
+}
+
+#[test]
+fn the_restart_of_a_service_is_told_before_the_leader_has_renewed() {
+    let mut player = play("lease, first_leader: N1", "at: 5s, crash: S1; at: 5278ms, restart: S1", 5);
+    player.advance(279 * MILLISECOND);
+    assert_story(&player, &["crashed the lease service", "restarted the lease service", "Not noticed yet"]);
+}
+
+#[test]
+fn a_leader_that_nobody_has_given_up_on_awaits_no_winner() {
+    let player = play("kafka", "at: 5s, crash: S1; at: 5020ms, request: x=1", 9);
+    assert_eq!(earlier(&player), ["The scenario crashed the controller. No other node has taken over."]);
+}
+
+#[test]
+fn a_value_that_a_later_ballot_chose_is_committed_for_the_old_leader_too() {
+    let player = play("paxos, first_leader: N1", "at: 5s, request: x=1; at: 5004ms, isolate: N1", 8);
+    let explanation = explain(&words(&player), player.sim(), Question::NotCommitted(ProcessId::Node(1), 1));
+    assert_eq!(explanation.question, "Why doesn't N1 know that entry 1 is committed?");
+    assert!(explanation.steps[0].text().contains("(5 of 5)"), "{explanation:?}");
+}
+
+#[test]
+fn two_faults_of_the_leader_give_it_its_title_once() {
+    assert_story(&play("ring", "at: 5s, pause: 5; at: 5100ms, crash: 5", 9), &["paused leader N5 and crashed N5"]);
 }
