@@ -52,6 +52,13 @@ impl Entry<'_> {
     }
 }
 
+/// Whether a fault that brought no node back came after the cause of `failover`, and before its end.
+fn is_during(account: &ActionAccount, failover: &Failover) -> bool {
+    matches!(account.effect, Effect::Survived(_))
+        && failover.since <= account.began
+        && failover.ended.is_none_or(|ended| account.began <= ended)
+}
+
 impl<'a> Accounts<'a> {
     /// Every account except that of an uneventful first election without faults. The last one answers the latest action, unless a
     /// failover or a stall has begun since.
@@ -69,15 +76,10 @@ impl<'a> Accounts<'a> {
 
     /// The faults that came during a `failover`, and that its other rows don't name.
     pub fn faults_during(self, failover: &Failover) -> Faults {
-        let later = &self.actions()[self.actions().partition_point(|it| it.began < failover.began)..];
+        let later = &self.actions()[self.actions().partition_point(|it| it.began < failover.since)..];
         let during = later.iter().take_while(|it| failover.ended.is_none_or(|ended| it.began <= ended));
-        let faults = during.filter(|it| self.is_during(it, failover)).flat_map(|it| it.actions.all());
+        let faults = during.filter(|it| is_during(it, failover)).flat_map(|it| it.actions.all());
         Faults::of(faults).without(&Entry::Failover(failover).actions())
-    }
-
-    fn is_during(self, account: &ActionAccount, failover: &Failover) -> bool {
-        matches!(account.effect, Effect::Survived(_))
-            && self.failover_during(account.began).is_some_and(|it| it.began == failover.began)
     }
 
     /// Only the latest `count` accounts of actions are included, and the order is right only from the first of them on.
@@ -97,7 +99,7 @@ impl<'a> Accounts<'a> {
                 let end = outages.partition_point(|it| next_change.is_none_or(|next| it.began() < next));
                 let end = end + usize::from(matches!(&account.effect, Effect::Survived(it) if it.settled.is_none()));
                 for (outage, latest) in outages.iter().zip(&mut latest).take(end).skip(first) {
-                    let is_during = matches!(outage, Entry::Failover(it) if self.is_during(account, it));
+                    let is_during = matches!(outage, Entry::Failover(it) if is_during(account, it));
                     let named = if is_during { account.actions.clone() } else { outage.actions() };
                     if named.intersects(&own) || outage.began().at == last.at {
                         *latest = last.max(*latest);

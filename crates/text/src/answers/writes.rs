@@ -205,6 +205,8 @@ impl Teller<'_> {
 
     /// What happened to the write after the client's answer, or without the client's knowledge.
     fn fate_row(&self, trail: &WriteTrail, fate: Fate) -> Option<Row> {
+        let is_unheard =
+            || trail.reply.is_none() && !trail.copies.iter().any(|it| Some(it.node) == trail.leader && it.is_committed);
         match fate {
             Fate::Lost => {
                 let (mark, leader) = trail.loss?;
@@ -225,7 +227,7 @@ impl Teller<'_> {
                 let title = t!("answer-still-stored", nodes = format_node_set(nodes), count = nodes.len());
                 Some(Row { is_routine: true, ..waiting_row(title, t!("answer-may-survive").into()) })
             }
-            Fate::Committed if trail.status(self.sim) == ClientStatus::Unknown => {
+            Fate::Committed if trail.status(self.sim) == ClientStatus::Unknown || is_unheard() => {
                 Some(Row::new(RowKind::Data, trail.committed, t!("answer-committed-anyway").into(), Vec::new()))
             }
             _ => None,

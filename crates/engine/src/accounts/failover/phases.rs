@@ -115,17 +115,13 @@ impl Accounts<'_> {
         let mut phases: Vec<Phase> =
             times.windows(2).map(|pair| Phase { kind: kind_at(pair[0]), from: pair[0], until: pair[1] }).collect();
         join_equal(&mut phases);
-        // The moment in which a candidate gets ready to ask isn't worth a phase.
-        for index in 1..phases.len() {
-            let wait = phases[index];
-            let before = &mut phases[index - 1];
-            let is_brief = before.until - before.from
-                < ((wait.until - wait.from) / 4).min(3 * self.sim.network().config.latency.1);
-            if is_brief && matches!((before.kind, wait.kind), (PhaseKind::Election, PhaseKind::Unanswered(_))) {
-                before.kind = wait.kind;
-            }
-        }
         if phases.len() > MAX_PHASES {
+            for index in 1..phases.len() - 1 {
+                let kinds = [index - 1, index, index + 1].map(|it| phases[it].kind);
+                if let [PhaseKind::Unanswered(_), PhaseKind::Election, wait @ PhaseKind::Unanswered(_)] = kinds {
+                    phases[index].kind = wait;
+                }
+            }
             phases.dedup_by(|next, phase| {
                 let (PhaseKind::Unanswered(first), PhaseKind::Unanswered(second)) = (phase.kind, next.kind) else {
                     return false;

@@ -79,6 +79,16 @@ impl Strategy for Service {
         }
         if let Some(leader) = failover.previous {
             crashed_while_blocked(now, failover, leader);
+            // A leader that has only lost its connection would have come back before anything expired.
+            let was_reconnecting = matches!(failover.cause.problem, Problem::Unanswered(_))
+                && failover.detection.is_some_and(is_step_down);
+            if was_reconnecting
+                && failover.attempts.is_empty()
+                && now.step.is_action()
+                && let Some(cause) = Self::failure(now, leader)
+            {
+                failover.cause.faults.merge(&cause.faults);
+            }
         }
         // Until the service answers it again, a leader that is back can still miss its deadline.
         let answer = now.step.delivery.filter(|it| !it.message.from.is_node() && Some(it.message.to) == self.returned);

@@ -438,3 +438,36 @@ fn a_value_that_a_later_ballot_chose_is_committed_for_the_old_leader_too() {
 fn two_faults_of_the_leader_give_it_its_title_once() {
     assert_story(&play("ring", "at: 5s, pause: 5; at: 5100ms, crash: 5", 9), &["paused leader N5 and crashed N5"]);
 }
+
+#[test]
+fn a_fault_between_a_forced_timeout_and_the_loss_of_the_leader_is_told_in_order() {
+    for cluster in ["ring", "raft, first_leader: N1"] {
+        let player = play(cluster, "at: 5s, timeout_now: 2; at: 5008ms, crash: 3", 7);
+        assert_story(&player, &["forced N2 to time out", "crashed N3. That was 8 ms into the failover"]);
+        assert_eq!(earlier(&player), Vec::<String>::new());
+    }
+}
+
+#[test]
+fn the_wait_for_a_crashed_neighbor_begins_when_it_is_asked() {
+    let player = play("ring", "at: 5s, timeout_now: 2; at: 5008ms, crash: 5", 7);
+    assert!(latest(&player).describe_phases().contains("Waiting for N5: 110 ms"), "{:?}", latest(&player).phases);
+}
+
+#[test]
+fn a_pause_that_keeps_a_leader_from_reconnecting_is_part_of_the_cause() {
+    let mut player = play("zookeeper, first_leader: N1", "at: 5s, crash: S2", 5);
+    let leader = player.sim().facts().last_elected().unwrap();
+    player.advance(716 * MILLISECOND);
+    assert!(!player.sim().node(leader).is_leader());
+    player.apply_action(Fault::Pause(Target::Process(leader)));
+    player.advance(5 * SECOND);
+    assert_eq!(latest(&player).rows[0].title, format!("The scenario crashed S2, and you paused {leader}"));
+}
+
+#[test]
+fn a_write_that_the_next_leader_committed_says_so_while_its_client_waits() {
+    let player = play("raft, first_leader: N1", "at: 5s, request: x=1; at: 5001ms, isolate: N1", 7);
+    let write = earlier_accounts(&words(&player), player.sim(), 1).accounts.remove(0);
+    assert_eq!(write.rows.last().unwrap().title, "It committed all the same");
+}

@@ -33,7 +33,9 @@ fn try_action(cluster: &str, template: &Fault, is_on_leader: bool) {
         advance_timeouts(&mut player, timeouts);
         assert_short(&player);
         let entries = player.sim().accounts().entries();
-        let names_action = entries.iter().any(|entry| entry.actions().all().iter().any(|it| it.index == index));
+        let during = player.sim().accounts().failovers().iter().map(|it| player.sim().accounts().faults_during(it));
+        let mut named = entries.iter().map(|entry| entry.actions()).chain(during);
+        let names_action = named.any(|faults| faults.all().iter().any(|it| it.index == index));
         assert!(names_action, "{context} has no account:\n{}", screen(&player));
         assert!(
             story(&player) != before && screen(&player).contains("You "),

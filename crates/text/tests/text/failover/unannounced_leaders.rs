@@ -73,7 +73,7 @@ fn an_election_that_outlasts_its_winner_waits_for_that_node_and_needs_no_detecti
             .iter()
             .map(|phase| phase.kind.id())
             .collect();
-        assert_eq!(ids, ["unanswered"], "seed {seed}");
+        assert!(matches!(ids[..], ["unanswered"] | ["election", "unanswered"]), "seed {seed}: {ids:?}");
     }
 }
 
