@@ -169,17 +169,3 @@ timeline-marker-violation = Verletzung
 ## The Timeout menu
 
 timeout-picker = Timeout
-timeout-detection = Timeout der Ausfallerkennung
-timeout-loss = Paketverlust
-timeout-note =
-    { $has_faults ->
-        [true] Jede Änderung wiederholt deine Fehler beim jeweiligen Leader.
-       *[false] Jede Änderung startet den Lauf neu.
-    }
-timeout-skipped =
-    { $count ->
-        [one] Eine deiner Aktionen hat
-       *[other] { $count } deiner Aktionen haben
-    } in dieser Wiederholung kein Gegenstück. Gehe zurück, um den ursprünglichen Lauf zu sehen.
-timeout-before = Vor dieser Änderung: { $outcome }.
-timeout-now = Jetzt: { $outcome }.

@@ -180,17 +180,3 @@ timeline-marker-violation = Violation
 ## The Timeout menu
 
 timeout-picker = Timeout
-timeout-detection = Failure detection timeout
-timeout-loss = Packet loss
-timeout-note =
-    { $has_faults ->
-        [true] Each change replays your faults against whichever node then leads.
-       *[false] Each change restarts the run.
-    }
-timeout-skipped =
-    { $count ->
-        [one] One of your actions has
-       *[other] { $count } of your actions have
-    } no counterpart in this replay. Go back for the original run.
-timeout-before = Before this change: { $outcome }.
-timeout-now = Now: { $outcome }.
