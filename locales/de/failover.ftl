@@ -267,7 +267,7 @@ failover-means-vacant =
 failover-means-own-lease = Er sah, dass der Eintrag noch ihn nannte.
 failover-means-rebalance = Er prüft regelmäßig, ob der bevorzugte Leader führt.
 failover-means-electing = Diese Wahl lief noch, also musste kein Knoten fehlende Heartbeats bemerken.
-failover-awaits-heartbeat = Mit dem nächsten Heartbeat erfahren die Leader voneinander.
+failover-awaits-heartbeat = Mit der nächsten Nachricht erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->
         [lock] Erst muss die Lease von { $leader } ({ $timeout }) enden.
@@ -541,7 +541,7 @@ failover-absent =
     { $choice ->
         [first_in_sync] Nicht mehr in der ISR: { $nodes }.
         [highest_id] Für ihn unerreichbar: { $nodes }.
-       *[other] Nicht gegen ihn angetreten: { $nodes }.
+       *[other] Ohne Chance: { $nodes }.
     }
 failover-absence =
     { $nodes } ({ $state ->
@@ -668,7 +668,7 @@ failover-phase =
         [led] Ein Leader war aktiv
         [expiry] Warten auf Ablauf
         [timeout] Warten auf Timeout
-        [rivalry] Warten auf einen Heartbeat
+        [rivalry] Warten auf Kontakt
         [startup] Start
         [service] Warten auf den Dienst
         [tick] Prüfen und Löschen

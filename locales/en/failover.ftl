@@ -267,7 +267,7 @@ failover-means-vacant =
 failover-means-own-lease = It found that the record still named it.
 failover-means-rebalance = It checks regularly whether the preferred leader leads.
 failover-means-electing = That election was still going on, so no node had to notice missing heartbeats.
-failover-awaits-heartbeat = The next heartbeat will tell each leader about the other.
+failover-awaits-heartbeat = The next message between them will tell each leader about the other.
 failover-awaits-expiry =
     { $service ->
         [lock] { $leader }'s { $timeout } lease has to end first.
@@ -541,7 +541,7 @@ failover-absent =
     { $choice ->
         [first_in_sync] { $nodes } had left the ISR.
         [highest_id] It couldn't reach { $nodes }.
-       *[other] { $nodes } couldn't compete.
+       *[other] { $nodes } couldn't win.
     }
 failover-absence =
     { $nodes } ({ $state ->
@@ -668,7 +668,7 @@ failover-phase =
         [led] A leader was active
         [expiry] Waiting for expiry
         [timeout] Waiting for a timeout
-        [rivalry] Waiting for a heartbeat
+        [rivalry] Waiting for contact
         [startup] Starting up
         [service] Waiting for the service
         [tick] Check and deletion

@@ -115,5 +115,5 @@ fn a_kafka_leader_without_its_controller_cannot_commit_once_a_replica_is_gone() 
 fn a_tie_names_the_replicas_in_it_and_those_that_lagged() {
     let script = "at: 2s, pause: 2; at: 5s, isolate: 1; at: 5s, resume: 2";
     let player = play("lease, settings: {preset: patroni}, first_leader: 1", script, 40);
-    assert_tells(&player, &["It had as much data as N", "N2 (lagging behind) couldn't compete"]);
+    assert_tells(&player, &["It had as much data as N", "N2 (lagging behind) couldn't win"]);
 }

@@ -224,5 +224,5 @@ fn an_old_leader_that_is_chosen_again_in_vain_has_failed_attempts() {
 #[test]
 fn an_old_leader_that_crashed_during_the_wait_is_said_to_be_down() {
     let player = play("zookeeper", "at: 2s, crash: S1; at: 3s, crash: S2; at: 4s, crash: 2; at: 7s, restart: S1", 12);
-    assert_tells(&player, &["crashed S1, S2 and N2", "N2 (down) couldn't compete"]);
+    assert_tells(&player, &["crashed S1, S2 and N2", "N2 (down) couldn't win"]);
 }
