@@ -11,15 +11,9 @@ controls-more = Mehr
 
 ## Suggestions outside the Play page
 
-controls-try-pause = Was wird aus seinem nächsten Schreibzugriff?
-controls-try-resume-and-retry = Beim pausierten Leader steht kein Schreibzugriff aus, der einen Konflikt auslöst. Es braucht einen neuen Versuch.
 controls-paused-before-write = { $node } wurde kurz vor dem nächsten Schreibzugriff pausiert.
 hint-click = Klicke
 hint-tap = Tippe
-hint-replay = Mit Fencing lehnt der Store Schreibzugriffe eines abgelösten Leaders ab.
-hint-replay-issued-tokens = Fencing braucht Tokens. Dieser Algorithmus hat keine, also muss der Store sie vergeben.
-hint-replay-too-late = Fencing macht den Schaden nicht rückgängig. Es muss an sein, bevor der alte Leader schreibt.
-hint-replay-faulty = Fencing ist an, aber hier nicht korrekt umgesetzt.
 
 ## Playback
 

@@ -349,10 +349,3 @@ lab-error-run-failed = Ein Lauf ist fehlgeschlagen: { $error }
 lab-error-not-json = { $field }: "{ $value }" ist kein gültiges JSON
 lab-error-file-not-found = Die Datei { $url } gibt es nicht. Wähle ein anderes Experiment.
 lab-error-load-failed = { $url } konnte nicht geladen werden. Prüfe deine Verbindung und lade die Seite neu.
-
-## The faults of a custom experiment
-
-lab-custom-fault-crash = Leader stürzt ab
-lab-custom-fault-pause = Leader pausiert 5 s
-lab-custom-fault-isolate = Leader ist 5 s isoliert
-lab-custom-fault-none = Kein Fehler

@@ -142,3 +142,10 @@ scenario-ring-against-the-numbers-title = Worst Case: gleichzeitige Wahlen, abst
 scenario-ring-against-the-numbers-summary = Alle Timeouts laufen gleichzeitig ab. Absteigend passiert jede ID alle niedrigeren Knoten, das kostet 15 Election-Nachrichten. Aufsteigend sind es 9.
 scenario-ring-two-rings-title = Eine Partition teilt den Ring
 scenario-ring-two-rings-summary = N2 erreicht seine Nachfolger nicht und bildet mit N1 einen eigenen Ring. Nun sind N2 und N5 Leader. Nach dem Ende der Partition tritt N2 zurück.
+
+## The faults of a custom experiment
+
+lab-custom-fault-crash = Leader stürzt ab
+lab-custom-fault-pause = Leader pausiert 5 s
+lab-custom-fault-isolate = Leader ist 5 s isoliert
+lab-custom-fault-none = Kein Fehler

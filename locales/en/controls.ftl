@@ -11,15 +11,9 @@ controls-more = More
 
 ## Suggestions outside the Play page
 
-controls-try-pause = What happens to its next write?
-controls-try-resume-and-retry = The paused leader has no conflicting write waiting, so this needs another try.
 controls-paused-before-write = Paused { $node } just before its next write.
 hint-click = Click
 hint-tap = Tap
-hint-replay = With fencing, the store rejects writes from a replaced leader.
-hint-replay-issued-tokens = Fencing needs tokens. This algorithm has none, so the store has to issue them.
-hint-replay-too-late = Fencing can't undo the damage. It has to be on before the stale write arrives.
-hint-replay-faulty = Fencing is on, but it isn't implemented correctly here.
 
 ## Playback
 

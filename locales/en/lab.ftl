@@ -347,10 +347,3 @@ lab-error-run-failed = A run failed: { $error }
 lab-error-not-json = { $field }: "{ $value }" isn't valid JSON
 lab-error-file-not-found = The file { $url } doesn't exist. Choose another experiment.
 lab-error-load-failed = Couldn't load { $url }. Check your connection and reload the page.
-
-## The faults of a custom experiment
-
-lab-custom-fault-crash = Leader crashes
-lab-custom-fault-pause = Leader pauses for 5 s
-lab-custom-fault-isolate = Leader is isolated for 5 s
-lab-custom-fault-none = No fault

@@ -142,3 +142,10 @@ scenario-ring-against-the-numbers-title = Worst case: simultaneous elections, ID
 scenario-ring-against-the-numbers-summary = All nodes time out at once. Each Election message passes through every node with a lower ID. This descending ring needs 15 messages; an ascending ring needs 9.
 scenario-ring-two-rings-title = A partition splits the ring in two
 scenario-ring-two-rings-summary = N2 cannot reach N3, N4 or N5, so it forms a ring with N1. N2 and N5 now each lead a ring. When the partition heals, N2 steps down.
+
+## The faults of a custom experiment
+
+lab-custom-fault-crash = Leader crashes
+lab-custom-fault-pause = Leader pauses for 5 s
+lab-custom-fault-isolate = Leader is isolated for 5 s
+lab-custom-fault-none = No fault
