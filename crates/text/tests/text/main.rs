@@ -6,6 +6,7 @@ mod answers {
     mod impatient;
     mod interruptions;
     mod menus;
+    mod open_episodes;
     mod random_runs;
 }
 mod failover {
