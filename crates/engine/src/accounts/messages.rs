@@ -38,7 +38,7 @@ impl Accounts<'_> {
         let winners = failover.other_winners.iter().map(|other| other.node).chain(failover.winner());
         self.sum_messages(|election| {
             let is_won = election.winner.is_some_and(|winner| winners.clone().any(|node| node == winner.node));
-            // An election that began just before the failover goes on in it. A longer one has an account of its own.
+            // Count an election that was in progress when the failover began, unless it had run for a whole timeout.
             let was_open = election.winner.is_none()
                 && election.settled_at.is_none_or(|at| at > failover.since.at)
                 && election.from + self.sim.failover_rules().timeout > failover.since.at;

@@ -52,7 +52,7 @@ impl Entry<'_> {
     }
 }
 
-/// Whether a fault that brought no node back came after the cause of `failover`, and before its end.
+/// Whether an action other than a recovery or a request came after the cause of `failover`, and before its end.
 fn is_during(account: &ActionAccount, failover: &Failover) -> bool {
     matches!(account.effect, Effect::Survived(_))
         && failover.since <= account.began

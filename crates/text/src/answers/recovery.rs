@@ -101,7 +101,7 @@ impl Teller<'_> {
 
     fn leader_of(&self, recovery: &Recovery) -> Option<ProcessId> {
         let failover = self.sim.accounts().latest_failover().filter(|_| recovery.is_open());
-        // Until a node notices, the old leader is still the one to find.
+        // Until the failure is detected, a returning node will follow the old leader.
         let likely = failover.and_then(|it| it.winner().or(it.previous.filter(|_| it.detection.is_none())));
         let likely = likely.filter(|&it| self.sim.node(it).is_leader() && self.sim.node(it).is_up());
         self.account.situation.leader.or(recovery.leader.map(|(leader, _)| leader)).or(likely)

@@ -25,7 +25,7 @@ impl FaultNamer<'_> {
         for initiator in [Initiator::Script, Initiator::User] {
             let actions: Vec<&Action> =
                 faults.all().iter().map(|fault| &fault.action).filter(|it| it.initiator == initiator).collect();
-            // Only the first clause about the leader calls it that.
+            // Say "leader" only once, as in "paused leader N1 and crashed N1".
             let first = actions.iter().find(|it| has_only_target(it) && it.target == self.leader);
             let clause = |group: &[&Action]| {
                 let is_repeat = has_only_target(group[0]) && first.is_some_and(|it| it.at < group[0].at);

@@ -8,7 +8,7 @@
 //!    After an earlier failover, a node may also have been left out of its election (`skips`), or have acted on an old
 //!    message (`trail`).
 //! 3. The strategies can amend that cause with:
-//!    - another failure of the leader ([`amend`], `service::crashed_while_blocked`),
+//!    - another failure of the leader ([`amend`], `service::crashed_while_blocked`), or one while it reconnects,
 //!    - an earlier fault that would soon have deposed it anyway ([`head_start`]),
 //!    - a change of the voters (`quorum::reconfiguration` and `removal`),
 //!    - timeouts forced at the same instant (`orders::forced_at`),

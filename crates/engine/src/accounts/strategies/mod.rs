@@ -92,7 +92,7 @@ impl<S: Strategy> Reader for FailoverReader<S> {
         let detection = sim.journal().latest_detection().filter(is_news);
         let tenures = sim.facts().tenures();
         let winner = tenures[std::mem::replace(&mut self.tenure_count, tenures.len())..].last().map(|it| it.process);
-        // A service may have moved on by the time that a node learns of its turn.
+        // The service may have chosen another leader before this node learned that it had won.
         let winner = winner.filter(|&it| !sim.has_service() || sim.node(it).standing() != Standing::ReplacedLeader);
         let mut skips = std::mem::take(&mut self.skips);
         skips.record(sim, step, winner);
