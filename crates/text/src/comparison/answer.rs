@@ -1,5 +1,6 @@
 //! Answers a question from what happened in its two runs.
 
+use super::note::Note;
 use super::{Elector, Side, StepDownTrigger};
 use crate::formatting::format_duration;
 use crate::t;
@@ -48,15 +49,13 @@ pub fn answer(question: Question, sides: &[Side; 2]) -> Answer {
             (store_verdict(sides), (!is_fenced).then_some(Question::LeaderPaused { is_fenced: true }))
         }
     };
-    let mut notes: Vec<String> = sides.iter().filter_map(|side| note(question, side)).collect();
-    notes.dedup();
-    if question == Question::LeaderCrashes {
-        notes.splice(..0, failover_note(sides));
-    }
+    let mut facts: Vec<Note> = sides.iter().filter_map(|side| note(question, side)).collect();
     if matches!(question, Question::LeaderPaused { .. }) {
-        notes.extend(sides.iter().filter_map(further_damage_note));
-        notes.dedup();
+        facts.extend(sides.iter().filter_map(further_damage_note));
     }
+    facts.dedup();
+    let times = failover_note(sides).filter(|_| question == Question::LeaderCrashes);
+    let mut notes: Vec<String> = times.into_iter().chain(facts.into_iter().map(Note::describe)).collect();
     let lacks_timer = |Side { stats, .. }: &&Side| {
         stats.elector == Elector::Majority
             && stats.seats_sold_twice > 0
@@ -105,10 +104,10 @@ fn failover_note([left, right]: &[Side; 2]) -> Option<String> {
 }
 
 /// Why a paused leader resold more than the one seat that it was about to sell.
-fn further_damage_note(Side { name, stats }: &Side) -> Option<String> {
+fn further_damage_note(Side { name, stats }: &Side) -> Option<Note<'_>> {
     (stats.seats_sold_twice > 1).then(|| match stats.leaders.contains(Question::FIRST_LEADER) {
-        true => t!("compare-note-keeps-leading", name),
-        false => t!("compare-note-learns-late", name),
+        true => Note::KeepsLeading(name),
+        false => Note::LearnsLate(name),
     })
 }
 
@@ -131,22 +130,20 @@ fn store_verdict(sides: &[Side; 2]) -> String {
     }
 }
 
-fn note(question: Question, Side { name, stats }: &Side) -> Option<String> {
+fn note(question: Question, Side { name, stats }: &Side) -> Option<Note<'_>> {
     let has_damage = stats.seats_sold_twice > 0;
     Some(match (question, stats.elector) {
-        (Question::FollowersCut, _) if has_damage => {
-            t!("compare-note-split-brain", name, count = stats.seats_sold_twice)
-        }
-        (Question::FollowersCut | Question::LeaderCrashes, Elector::Service) => t!("compare-note-service").into(),
-        (Question::LeaderCut { .. }, Elector::Majority) if has_damage => t!("compare-note-own-log", name),
-        (Question::LeaderCut { .. }, Elector::Service) if has_damage => t!("compare-note-service-log", name),
-        (Question::LeaderCut { .. }, _) if stats.is_undisturbed() => t!("compare-note-timing").into(),
-        (Question::LeaderPaused { .. }, _) if has_damage => t!("compare-note-pause").into(),
+        (Question::FollowersCut, _) if has_damage => Note::SplitBrain(name, stats.seats_sold_twice),
+        (Question::FollowersCut | Question::LeaderCrashes, Elector::Service) => Note::Service,
+        (Question::LeaderCut { .. }, Elector::Majority) if has_damage => Note::OwnLog(name),
+        (Question::LeaderCut { .. }, Elector::Service) if has_damage => Note::ServiceLog(name),
+        (Question::LeaderCut { .. }, _) if stats.is_undisturbed() => Note::Timing,
+        (Question::LeaderPaused { .. }, _) if has_damage => Note::Pause,
         _ if stats.store_issues_tokens && stats.fenced_nodes.len() > 1 && stats.leaders.len() > 1 => {
-            t!("compare-note-split-brain-goes-on", name)
+            Note::SplitBrainGoesOn(name)
         }
-        _ if stats.store_issues_tokens => t!("compare-note-store-tokens", name),
-        _ if stats.is_fenced => t!("compare-note-own-token", algorithm = stats.algorithm.id()),
+        _ if stats.store_issues_tokens => Note::StoreTokens(name),
+        _ if stats.is_fenced => Note::OwnToken(stats.algorithm),
         _ => return None,
     })
 }

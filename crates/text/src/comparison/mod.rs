@@ -1,6 +1,7 @@
 //! Measures and describes the two runs on the Compare page.
 
 mod answer;
+mod note;
 mod own_faults;
 mod rows;
 mod side_title;

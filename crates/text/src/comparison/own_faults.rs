@@ -27,10 +27,10 @@ pub fn conclusion([left, right]: &[Side; 2]) -> String {
         }
         (is_left, _) => t!("compare-cause-fencing-differs", name = name_of(is_left)),
     };
-    let notes = [(left, right), (right, left)].into_iter().filter_map(|(side, other)| overlap_note(side, other));
-    let mut sentences: Vec<String> = std::iter::once(cause).chain(notes).collect();
-    sentences.dedup();
-    sentences.join(" ")
+    // Two runs share a name only if they have the same algorithm and fencing, and so the same note.
+    let pairs = [(left, right), (right, left)].into_iter().take(if left.name == right.name { 1 } else { 2 });
+    let notes = pairs.filter_map(|(side, other)| overlap_note(side, other));
+    std::iter::once(cause).chain(notes).collect::<Vec<_>>().join(" ")
 }
 
 /// What ended the time with two leaders on `side`, or didn't, if that sets it apart from `other`.

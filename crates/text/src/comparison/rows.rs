@@ -92,9 +92,11 @@ impl ResultRow {
 
 /// What each algorithm, or its simulation, assumes.
 pub fn model_notes(sides: &[Side; 2]) -> Vec<String> {
-    let note =
-        |side: &Side| Words::for_algorithm(side.stats.algorithm.id()).find("algorithm.assumes").map(String::from);
-    let mut notes: Vec<String> = sides.iter().filter_map(note).collect();
-    notes.dedup();
-    notes
+    let mut algorithms: Vec<&str> = sides.iter().map(|side| side.stats.algorithm.id()).collect();
+    algorithms.dedup();
+    algorithms
+        .into_iter()
+        .filter_map(|id| Words::for_algorithm(id).find("algorithm.assumes"))
+        .map(String::from)
+        .collect()
 }
