@@ -335,9 +335,10 @@ failover-defeat-unavailable =
     }
 failover-defeat-old-session = Die Session von { $node } aus der Zeit vor dem Neustart war als nächste dran und musste auch ablaufen.
 failover-defeat-stale-log =
-    von { $voters } kam eine Absage, weil das Log von { $node } { $by_term ->
-        [true] in einem älteren Term endet
-       *[false] kürzer ist
+    von { $voters } kam eine Absage, weil das Log von { $node } { $lag ->
+        [term] in einem älteren Term endet
+        [length] kürzer ist
+       *[both] weniger aktuell ist
     }
 failover-defeat-outvoted = für { $nodes } reichte es{ $in_term } nicht, weil zu viele Stimmen an Rivalen gingen
 failover-defeat-split = { $rivals } teilten sich{ $in_term } die Stimmen, sodass niemand { $needed } bekam

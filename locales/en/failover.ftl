@@ -335,9 +335,10 @@ failover-defeat-unavailable =
     }
 failover-defeat-old-session = { $node }'s session from before its restart was next in line, and had to expire too.
 failover-defeat-stale-log =
-    { $voters } refused, because { $node }'s log { $by_term ->
-        [true] ends in an older term
-       *[false] is shorter
+    { $voters } refused, because { $node }'s log { $lag ->
+        [term] ends in an older term
+        [length] is shorter
+       *[both] is less up to date
     }
 failover-defeat-outvoted = { $nodes } fell short{ $in_term }, because too many votes went to rivals
 failover-defeat-split = { $rivals } split the vote{ $in_term }, so no candidate got { $needed }

@@ -113,7 +113,14 @@ impl Teller<'_> {
             }
             Defeat::OldSession => return t!("failover-defeat-old-session", node),
             Defeat::StaleLog { voters, by_term } => {
-                t!("failover-defeat-stale-log", node, voters = format_node_set(voters), by_term)
+                let lag = if by_term == voters {
+                    "term"
+                } else if by_term.is_empty() {
+                    "length"
+                } else {
+                    "both"
+                };
+                t!("failover-defeat-stale-log", node, voters = format_node_set(voters), lag)
             }
             Defeat::Outvoted => t!(
                 "failover-defeat-outvoted",

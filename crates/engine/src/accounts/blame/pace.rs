@@ -43,14 +43,12 @@ pub fn timeout_drift(sim: &dyn Simulation, detection: Detection) -> Faults {
 /// in, or the faults that had kept heartbeats from it before the failover.
 pub fn early_detection(now: Moment, failover: &Failover, detection: Detection) -> Option<Faults> {
     let sim = now.sim;
-    // Where the highest ID wins, the nodes that time out together share one election, even the first.
-    if detection.means == Means::Ordered && sim.elects_highest_id() {
+    if detection.means == Means::Ordered {
         let together = sim.journal().reactions().filter(|it| it.mark.at == detection.mark.at);
         return Some(Faults::of(together.flat_map(|it| &it.order)));
     }
     let leader = failover.previous?;
     match detection.means {
-        Means::Ordered => Some(Faults::of(&sim.journal().reactions().rfind(|it| it.mark == detection.mark)?.order)),
         Means::Leaderless(_) | Means::AlreadyElecting => {
             let elected_at = tenure_start(sim, leader);
             let first = trail(sim, detection.process, elected_at).pop();

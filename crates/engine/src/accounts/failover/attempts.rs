@@ -39,10 +39,10 @@ pub enum Defeat {
     LostVotes(NodeSet),
     /// Its requests to these voters were lost, or their votes.
     LostMessages(NodeSet),
-    /// These voters have more up-to-date logs. `by_term` says that their last entries are from a later term.
+    /// These voters have more up-to-date logs. Those in `by_term` have a last entry from a later term.
     StaleLog {
         voters: NodeSet,
-        by_term: bool,
+        by_term: NodeSet,
     },
     /// Too many voters chose a rival in the same term.
     Outvoted,

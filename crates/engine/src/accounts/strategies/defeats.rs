@@ -82,7 +82,8 @@ pub fn find_past_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat,
 fn stale_log(sim: &dyn Simulation, candidacy: &Candidacy) -> Option<Defeat> {
     let last_term = |node| sim.inspect(node).log_end.map(|end| end.term);
     let voters = Some(refusers(candidacy, STALE_LOG)).filter(|it| !it.is_empty())?;
-    Some(Defeat::StaleLog { voters, by_term: voters.nodes().all(|it| last_term(it) > last_term(candidacy.node)) })
+    let by_term = voters.nodes().filter(|&it| last_term(it) > last_term(candidacy.node)).collect();
+    Some(Defeat::StaleLog { voters, by_term })
 }
 
 /// What has held up the votes that the candidate needed from the `willing` voters. Its own counts once it is on disk.

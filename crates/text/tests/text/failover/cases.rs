@@ -138,6 +138,21 @@ fn a_stale_log_loses_and_is_overwritten() {
 }
 
 #[test]
+fn a_refusal_names_what_the_log_lacks_only_if_every_voter_had_that_reason() {
+    for (logs, reason) in [
+        (["1, 1, 2, 4", "1, 1, 3"], "ends in an older term"),
+        (["1, 1, 2, 2", "1, 1, 2, 2, 2"], "is shorter"),
+        (["1, 1, 2, 2", "1, 1, 3"], "is less up to date"),
+    ] {
+        let [second, third] = logs.map(|log| format!("{{term: 4, log: [{log}]}}"));
+        let cluster = format!("raft, nodes: 3, initial: {{1: {{term: 4, log: [1, 1, 2]}}, 2: {second}, 3: {third}}}");
+        let player = play(&cluster, "at: 10ms, timeout_now: 1", 2);
+        assert_tells(&player, &["N1 went first. The scenario forced N1 to time out.", "N2 and N3 refused", reason]);
+        assert!(player.sim().accounts().faults_during(&player.sim().accounts().failovers()[0]).is_empty());
+    }
+}
+
+#[test]
 fn zab_tells_a_closed_connection_from_a_silent_one() {
     assert_tells(&play("zab", "at: 5s, crash: leader", 9), &["connection to N5 closed", "had the highest ID"]);
     assert_tells(

@@ -72,6 +72,12 @@ impl Claim<'_> {
         Some(time == format_duration(printed_span(self.start.at, self.at)))
     }
 
+    fn action_came_then(&self) -> Option<bool> {
+        let (time, _) = self.row.text.strip_prefix("That was ")?.split_once(" into the ")?;
+        let mut actions = self.sim.history().actions.iter().filter(|it| it.at >= self.start.at);
+        Some(actions.any(|it| format_duration(printed_span(self.start.at, it.at)) == time))
+    }
+
     fn winner_became_leader(&self) -> Option<bool> {
         let node = *self.subjects(&WINS)?.last()?;
         let term = self.role(node, |it| it.at <= self.at).and_then(|state| state.term);
@@ -151,6 +157,7 @@ impl Claim<'_> {
     fn check(&self) -> Result<(), &'static str> {
         let claims = [
             ("wrong time", self.time_counts_from_the_start()),
+            ("no action at that time", self.action_came_then()),
             ("no such win", self.winner_became_leader()),
             ("it lost its role", self.leader_never_lost_its_role()),
             ("no such step-down", self.node_stepped_down()),
