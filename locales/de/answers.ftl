@@ -230,7 +230,7 @@ answer-stepped-down = { $node } trat { $after } zurück
 answer-stepped-down-too-late = { $node } trat erst zurück, als sein Schreibzugriff schon lief
 answer-found-leader =
     { $service ->
-        [queue] Für { $nodes } war ZooKeeper { $after } erreichbar
+        [queue] Für { $nodes } stand die Verbindung zu ZooKeeper { $after }
        *[other] Bei { $nodes } war der Leader { $after } bekannt
     }
 answer-learned =
@@ -302,7 +302,7 @@ answer-left-over =
     } noch { $values }, ohne Commit
 answer-until-overwritten = Ein späterer Schreibvorgang bei { $leader } ersetzt so einen Wert, indem er seinen Slot belegt.
 answer-awaits-leader = Die Führung ist noch offen
-answer-nobody-to-follow = Die Rolle von { $nodes } steht noch nicht fest.
+answer-nobody-to-follow = Für { $nodes } gibt es noch keinen Leader.
 answer-awaits-nodes =
     { $has_found ->
         [true] Warten auf das Aufholen von { $nodes }
@@ -381,7 +381,7 @@ answer-still-stored =
         [one] hat
        *[other] haben
     } noch eine Kopie
-answer-may-survive = Der Wert ist nicht committet und kann noch behalten oder verworfen werden.
+answer-may-survive = Kein Leader hat den Wert committet.
 answer-client-refused = Der Client erhielt von { $node } einen Fehler
 answer-client-unsure = Der Client kennt den Ausgang nicht
 answer-gave-up = { $node } konnte nicht bestätigen: { $reason }.

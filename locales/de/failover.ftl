@@ -77,7 +77,7 @@ failover-origin-last =
     }
 # $after is one of the three phrases above.
 failover-outcome = { $node } übernahm { $after }
-failover-outcome-first = { $node } wurde { $after } der erste Leader
+failover-outcome-first = { $node } stand { $after } als Leader fest
 failover-outcome-again = { $node } führt { $after } wieder
 failover-outcome-reunited = { $node } setzte sich { $after } durch
 
@@ -117,7 +117,7 @@ failover-problem-stopped =
     }
 failover-problem-frozen = Der Agent konnte weder die Führung erneuern noch die Arbeit des Knotens stoppen.
 failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Stimmberechtigten, zu wenige für neue Commits.
-failover-problem-cut-off = Die Heartbeats von { $leader } erreichten { $nodes } nicht mehr.
+failover-problem-cut-off = Die Heartbeats von { $leader } konnten { $nodes } nicht mehr erreichen.
 failover-problem-no-service =
     { $service ->
         [queue] { $leader } konnte ZooKeeper nicht mehr erreichen.
@@ -192,7 +192,7 @@ failover-gave-way = { $node } gab { $after } auf
 failover-timed-out = Timeout bei { $node } { $after }
 failover-timed-out-earlier = Timeout bei { $node } schon bei { $time } ms
 failover-reacted = { $node } reagierte zuerst
-failover-continued = { $node } setzte die vorige Wahl fort
+failover-continued = Die vorige Wahl ging weiter
 failover-acted = { $node } wartete auf keinen Timeout
 failover-reached-service = { $node } erreichte den Dienst { $after }
 failover-ordered = { $node } machte den Anfang
@@ -216,7 +216,7 @@ failover-means-timeout =
        *[false] Sein Timer lief ab, bevor ein weiterer Heartbeat ankam.
     }
 failover-means-connection = Seine Verbindung zu { $peer } brach ab, also brauchte er keinen Timeout.
-failover-means-message = Nach einer Nachricht von { $peer } suchte er einen neuen Leader.
+failover-means-message = Nach einer Nachricht von { $peer } gab er den alten Leader auf.
 failover-means-yielded = Er erfuhr, dass auch { $rival } die Führung beansprucht.
 failover-means-challenged = Er erfuhr, dass { $rival } mit niedrigerer ID führt, und startete eine Wahl.
 failover-means-started = Er beginnt gleich nach dem Start eine Wahl.
@@ -241,9 +241,9 @@ failover-countdown =
         [database] Die letzte Erneuerung
         [none] Das letzte Lebenszeichen des Leaders
        *[other] Der letzte Heartbeat
-    } { $is_earlier ->
-        [true] kam { $time } vor
-       *[false] erreichte { $node } erst { $time } nach
+    } erreichte { $node } { $time } { $is_earlier ->
+        [true] vor
+       *[false] nach
     } { $origin }.
 failover-countdown-session =
     Die Session wurde zuletzt { $time } { $is_earlier ->
@@ -275,7 +275,7 @@ failover-awaits-expiry =
         [queue] Erst muss die Session von { $leader } enden: { $timeout }, aufgerundet auf die nächste Prüfung.
        *[other] Erst muss die Session von { $leader } ({ $timeout }) enden.
     }
-failover-awaits-lapse = Jeder Standby zählt { $timeout } ab der letzten Erneuerung, die er gesehen hat.
+failover-awaits-lapse = Jeder Standby zählt { $timeout } ab der letzten Erneuerung, die er gesehen hat, und handelt bei seiner nächsten Abfrage.
 failover-awaits-silence = Die letzten Nachrichten von { $leader } sind noch zu den Followern unterwegs.
 
 ## What failed, and what is missing
@@ -357,9 +357,9 @@ failover-defeat-unseated =
     }
 failover-defeat-no-quorum =
     { $nodes } { $count ->
-        [one] erreichte
-       *[other] erreichten je
-    } nur { $reached } der { $needed } nötigen Stimmberechtigten
+        [one] war
+       *[other] waren je
+    } nur mit { $reached } der { $needed } nötigen Stimmberechtigten verbunden
 failover-obstacle-none-running =
     kein Knoten { $past ->
         [true] lief
@@ -604,7 +604,7 @@ failover-cost-writes =
         [several] Insgesamt { $time } lang war kein neuer Commit möglich.
        *[one] { $time } lang war kein neuer Commit möglich.
     }
-failover-cost-writes-continue = Als der Leader verloren ging, waren Commits noch blockiert.
+failover-cost-writes-continue = Als der nächste Failover begann, waren Commits noch blockiert.
 failover-cost-stalled = Commits sind weiterhin blockiert.
 failover-cost-stall = In den letzten { $time } führte { $leader } ohne Commits: { $margin }.
 failover-cost-missed-runs =
@@ -669,7 +669,10 @@ failover-phase =
         [led] Ein Leader war aktiv
         [expiry] Warten auf Ablauf
         [timeout] Warten auf Timeout
-        [rivalry] Warten auf Kontakt
+        [rivalry] Zwei Leader
+        [settling] Einigung
+        [handover] Übergabe
+        [claim] Warten auf einen Bewerber
         [startup] Start
         [service] Warten auf den Dienst
         [tick] Prüfen und Löschen
@@ -689,7 +692,7 @@ failover-phase =
         [takeover] Übernahme
         [election] Wahl
         [unnoticed] Unbemerkt
-       *[detection] Noch unbemerkt
+       *[detection] Noch keine Übernahme
     }
 failover-lingering = { $node } hält sich noch für den Leader
 failover-lingering-short = auch { $node }

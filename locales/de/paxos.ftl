@@ -22,7 +22,7 @@ paxos-bench-answers = Antworten
 ## Headlines and actions
 
 # The timer is the lease that the node granted, if any, and otherwise its leader timeout.
-paxos-headline-runs = Der Timeout von { $node } läuft in { $span } ab, falls kein Heartbeat oder Prepare ihn zurücksetzt.
+paxos-headline-runs = Der Timeout von { $node } läuft in { $span } ab, falls keine Nachricht ihn zurücksetzt.
 paxos-headline-before = Jeder Knoten wartet auf einen Leader. Der Knoten, dessen Timer zuerst abläuft, sendet Prepare.
 paxos-action-remove = { $who } zum Learner herabgestuft
 

@@ -151,4 +151,4 @@ ring-for-no_starting_over = Eine ergebnislose Wahl wird wiederholt.
 ring-failover-timeout = Sein Timer lief ab, und erst das startet eine Wahl: Ein stummer Nachbar wird nur übersprungen.
 ring-failover-progress = Die höchste ID wird weitergereicht, bis sie zu ihrem Besitzer zurückkehrt.
 ring-failover-highest_id = Seine ID war die höchste auf dem Teil des Rings, den er erreichte.
-ring-headline-runs = Der Ring überspringt stumme Knoten, aber erst ein Timeout startet eine Wahl: der von { $node } in { $span }.
+ring-headline-runs = Der Ring überspringt stumme Knoten, aber erst ein Timeout startet eine Wahl: der von { $node } in { $span }, falls kein Heartbeat kommt.

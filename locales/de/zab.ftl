@@ -26,7 +26,7 @@ zab-bench-synced = synchronen Servern
 
 zab-algorithm-only_a_pause = Ein pausierter Leader kann nicht zurücktreten. Was wird aus seinem nächsten Schreibzugriff?
 zab-algorithm-assumes = Zab setzt FIFO-Verbindungen voraus und dass eine Mehrheit der Server ihre Daten auf der Disk behält.
-zab-headline-runs = { $node } beginnt eine Wahl, wenn seine Verbindung zum Leader abbricht oder nach weiteren { $span } Stille.
+zab-headline-runs = { $node } beginnt eine Wahl, wenn seine Verbindung zum Leader scheitert oder nach weiteren { $span } Stille.
 zab-headline-before = Die Server tauschen Stimmen aus, bis sich ein Quorum auf einen Leader einigt.
 zab-action-remove = { $who } zum Observer herabgestuft
 

@@ -230,7 +230,7 @@ answer-stepped-down = { $node } stepped down { $after }
 answer-stepped-down-too-late = { $node } stepped down too late to stop its write
 answer-found-leader =
     { $service ->
-        [queue] { $nodes } reached ZooKeeper { $after }
+        [queue] { $nodes } connected to ZooKeeper { $after }
        *[other] { $nodes } found the leader { $after }
     }
 answer-learned =
@@ -305,7 +305,7 @@ answer-left-over =
     } { $values }, uncommitted
 answer-until-overwritten = A later write to { $leader } will replace such a value by taking its slot.
 answer-awaits-leader = The leadership is still open
-answer-nobody-to-follow = Whether { $nodes } will lead or follow is not decided yet.
+answer-nobody-to-follow = There is no leader yet for { $nodes } to follow.
 answer-awaits-nodes =
     { $has_found ->
         [true] Waiting for { $nodes } to catch up
@@ -384,7 +384,7 @@ answer-still-stored =
         [one] has
        *[other] have
     } a copy
-answer-may-survive = The write isn't committed, so it may yet be kept or discarded.
+answer-may-survive = No leader has committed the write.
 answer-client-refused = The client got an error from { $node }
 answer-client-unsure = The client doesn't know the outcome
 answer-gave-up = { $node } couldn't confirm it: { $reason }.

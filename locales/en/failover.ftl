@@ -77,7 +77,7 @@ failover-origin-last =
     }
 # $after is one of the three phrases above.
 failover-outcome = { $node } took over { $after }
-failover-outcome-first = { $node } became the first leader { $after }
+failover-outcome-first = { $node } was established as leader { $after }
 failover-outcome-again = { $node } leads again { $after }
 failover-outcome-reunited = { $node } prevailed { $after }
 
@@ -117,7 +117,7 @@ failover-problem-stopped =
     }
 failover-problem-frozen = The agent could neither renew the leadership nor stop the node's work.
 failover-problem-no-quorum = { $leader } was left with { $reached } of { $total } voters, too few to commit new writes.
-failover-problem-cut-off = { $leader }'s heartbeats no longer reached { $nodes }.
+failover-problem-cut-off = { $leader }'s heartbeats could no longer reach { $nodes }.
 failover-problem-no-service =
     { $service ->
         [queue] { $leader } could no longer reach ZooKeeper.
@@ -192,7 +192,7 @@ failover-gave-way = { $node } gave way { $after }
 failover-timed-out = { $node } timed out { $after }
 failover-timed-out-earlier = { $node } had already timed out at { $time } ms
 failover-reacted = { $node } reacted first
-failover-continued = { $node } continued the previous election
+failover-continued = The previous election went on
 failover-acted = { $node } didn't wait for a timeout
 failover-reached-service = { $node } reached the service { $after }
 failover-ordered = { $node } went first
@@ -216,7 +216,7 @@ failover-means-timeout =
        *[false] Its timer ran out before it saw another heartbeat.
     }
 failover-means-connection = Its connection to { $peer } closed, so it needed no timeout.
-failover-means-message = A message from { $peer } made it look for a new leader.
+failover-means-message = A message from { $peer } made it give up on the old leader.
 failover-means-yielded = It heard { $rival } claim the leadership too.
 failover-means-challenged = It heard that { $rival } leads with a lower ID, and started an election.
 failover-means-started = It begins an election as soon as it starts.
@@ -241,9 +241,9 @@ failover-countdown =
         [database] renewal
         [none] sign of life from the leader
        *[other] heartbeat
-    } { $is_earlier ->
-        [true] was seen { $time } before
-       *[false] reached { $node } { $time } after
+    } reached { $node } { $time } { $is_earlier ->
+        [true] before
+       *[false] after
     } { $origin }.
 failover-countdown-session =
     The session was last extended { $time } { $is_earlier ->
@@ -275,7 +275,7 @@ failover-awaits-expiry =
         [queue] { $leader }'s session has to end first: { $timeout }, rounded up to the next periodic check.
        *[other] { $leader }'s { $timeout } session has to end first.
     }
-failover-awaits-lapse = Each standby counts down { $timeout } from when it last saw the lease renewed.
+failover-awaits-lapse = Each standby counts down { $timeout } from the last renewal that it saw, and acts at its next check.
 failover-awaits-silence = { $leader }'s last messages are still on their way to the followers.
 
 ## What failed, and what is missing
@@ -356,10 +356,10 @@ failover-defeat-unseated =
        *[false] { $node } won, but was unseated before the cluster had settled
     }
 failover-defeat-no-quorum =
-    { $nodes } could { $count ->
-        [one] reach
-       *[other] each reach
-    } only { $reached } of the { $needed } voters needed
+    { $nodes } { $count ->
+        [one] was
+       *[other] were each
+    } connected to only { $reached } of the { $needed } voters needed
 failover-obstacle-none-running =
     no node { $past ->
         [true] was
@@ -604,7 +604,7 @@ failover-cost-writes =
         [several] No new write could commit for { $time } in total.
        *[one] No new write could commit for { $time }.
     }
-failover-cost-writes-continue = Writes were still blocked when the leader was lost.
+failover-cost-writes-continue = Writes were still blocked when the next failover began.
 failover-cost-stalled = Writes have not resumed.
 failover-cost-stall = For the last { $time }, { $leader } led but couldn't commit: { $margin }.
 failover-cost-missed-runs =
@@ -669,7 +669,10 @@ failover-phase =
         [led] A leader was active
         [expiry] Waiting for expiry
         [timeout] Waiting for a timeout
-        [rivalry] Waiting for contact
+        [rivalry] Two leaders
+        [settling] Settling on one
+        [handover] Handover
+        [claim] Waiting for a claim
         [startup] Starting up
         [service] Waiting for the service
         [tick] Check and deletion
@@ -689,7 +692,7 @@ failover-phase =
         [takeover] Takeover
         [election] Election
         [unnoticed] Unnoticed
-       *[detection] Not noticed yet
+       *[detection] No takeover yet
     }
 failover-lingering = { $node } still thinks it leads
 failover-lingering-short = also { $node }

@@ -22,7 +22,7 @@ paxos-bench-answers = replies
 ## Headlines and actions
 
 # The timer is the lease that the node granted, if any, and otherwise its leader timeout.
-paxos-headline-runs = { $node } will time out in { $span }, unless a heartbeat or a rival's Prepare resets its timer.
+paxos-headline-runs = { $node } will time out in { $span }, unless a message resets its timer.
 paxos-headline-before = Every node waits to hear from a leader. The first node to time out sends Prepare.
 paxos-action-remove = demoted { $who } to a learner
 

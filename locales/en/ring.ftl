@@ -151,4 +151,4 @@ ring-for-no_starting_over = An election that produces no leader is retried.
 ring-failover-timeout = Its timer ran out, and only that starts an election: a node that finds its neighbor silent just skips it.
 ring-failover-progress = The highest ID is passed on until it returns to its owner.
 ring-failover-highest_id = Its ID was the highest on the part of the ring that it reached.
-ring-headline-runs = The ring skips silent nodes, but only a timeout starts an election: { $node }'s is next, in { $span }.
+ring-headline-runs = The ring skips silent nodes, but only a timeout starts an election: { $node }'s is due in { $span }, unless a heartbeat arrives.

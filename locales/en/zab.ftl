@@ -26,7 +26,7 @@ zab-bench-synced = synced servers
 
 zab-algorithm-only_a_pause = A paused leader can't step down. What happens to its next write?
 zab-algorithm-assumes = Zab assumes that connections are FIFO and that a majority of servers keep their data on disk.
-zab-headline-runs = { $node } starts an election when its connection to the leader closes, or after another { $span } of silence.
+zab-headline-runs = { $node } starts an election when its connection to the leader fails, or after another { $span } of silence.
 zab-headline-before = The servers exchange votes until a quorum agrees on a leader.
 zab-action-remove = demoted { $who } to an observer
 

@@ -171,7 +171,7 @@ fn a_store_outage_is_listed_although_a_node_leads_throughout() {
           script: [{at: 4s, crash: store}, {at: 5s, restart: store}]}",
     );
     assert_eq!(row(&text, "Store down"), Some("1,000 ms from 4,000 to 5,000 ms"));
-    assert_in_order(&text, &["N1 became the first leader at once"]);
+    assert_in_order(&text, &["N1 was established as leader at once"]);
 }
 
 #[test]

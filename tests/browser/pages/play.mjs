@@ -229,7 +229,7 @@ export class PlayPage {
   expectPaused = () => expect(this.playButton).toHaveAccessibleName("Play");
   expectPlaying = () => expect(this.playButton).toHaveAccessibleName("Pause");
   expectLeader = () =>
-    expect(this.title).toHaveText(/^N\d+ (is the leader|took over|leads again|became the first leader)/);
+    expect(this.title).toHaveText(/^N\d+ (is the leader|took over|leads again|was established as leader)/);
   /** Checks the most recent action, as the Undo item in More describes it. */
   expectLastAction = (pattern) => expect(this.actionBar).toHaveAttribute("data-last-action", pattern);
   expectNoActions = () => this.expectLastAction("");

@@ -38,9 +38,11 @@ impl Accounts<'_> {
         let winners = failover.other_winners.iter().map(|other| other.node).chain(failover.winner());
         self.sum_messages(|election| {
             let is_won = election.winner.is_some_and(|winner| winners.clone().any(|node| node == winner.node));
-            // Count an election that was in progress when the failover began, unless it had run for a whole timeout.
+            // Count an election that was in progress when the failure was noticed, unless it had run for a whole timeout.
             let was_open = election.winner.is_none()
-                && election.settled_at.is_none_or(|at| at > failover.since.at)
+                && election
+                    .settled_at
+                    .is_none_or(|at| at >= failover.detection.map_or(failover.since, |it| it.mark).at)
                 && election.from + self.sim.failover_rules().timeout > failover.since.at;
             let is_within =
                 election.first_event <= ended.event && (was_open || failover.since.event <= election.first_event);

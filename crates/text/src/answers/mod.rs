@@ -124,7 +124,7 @@ impl<'a> Teller<'a> {
         };
         // An election that another action has interrupted belongs to neither of them alone.
         let is_shared = matches!(&self.account.effect, Effect::Survived(watch)
-            if watch.is_over && watch.settled.is_none_or(|mark| mark == self.account.began));
+            if watch.is_sequel || watch.is_over && watch.settled.is_none_or(|mark| mark == self.account.began));
         let messages = self.sim.accounts().action_messages(self.account).filter(|_| !is_shared);
         if matches!(self.account.effect, Effect::Survived(_)) && messages.as_ref().is_some_and(|it| !it.is_growing) {
             // The election is over, so the action has had its effect.

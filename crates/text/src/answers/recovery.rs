@@ -224,7 +224,7 @@ impl Teller<'_> {
             ));
         }
         let Some(leader) = self.leader_of(recovery) else {
-            return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes,)));
+            return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes)));
         };
         let cut_off = pending & self.account.situation.unreached;
         let text = if pending.nodes().any(|node| sim.node(node).awaits_retransmission()) {

@@ -16,7 +16,7 @@ impl Teller<'_> {
         let starters = self.starters(detection);
         let title = match detection.means {
             Means::Ordered if starters.len() > 1 => t!("failover-ordered-together", count = starters.len()),
-            Means::AlreadyElecting => t!("failover-continued", node),
+            Means::AlreadyElecting => t!("failover-continued").into(),
             Means::Ordered => t!("failover-ordered", node),
             Means::OwnLease => t!("failover-reached-service", node, after = self.after(detection.mark)),
             Means::Started | Means::Rebalance => t!("failover-acted", node),
@@ -69,7 +69,7 @@ impl Teller<'_> {
             Means::Ordered => it.mark.at == detection.mark.at,
             _ => self.sim.elects_highest_id(),
         };
-        let suspicions = self.sim.journal().reactions().filter_map(|it| it.suspicion);
+        let suspicions = self.sim.journal().reactions().filter(|it| !it.is_resend).filter_map(|it| it.suspicion);
         suspicions.filter(is_alike).filter(is_counted).map(|it| it.process).collect()
     }
 
@@ -101,7 +101,10 @@ impl Teller<'_> {
         let Failover { countdown, since, .. } = self.failover;
         let from = match detection.means {
             Means::Timeout(_) => detection.last_heard?,
-            means => means.timeout().and(countdown.from)?,
+            // A renewal that came too late to count doesn't explain the wait.
+            means => {
+                countdown.from.filter(|from| means.timeout().is_some_and(|it| from + it / 2 <= detection.mark.at))?
+            }
         };
         let gap = Some(printed_span(from.min(since.at), from.max(since.at))).filter(|&gap| gap > 0)?;
         let time = format_duration(gap);

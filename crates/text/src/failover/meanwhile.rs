@@ -15,7 +15,7 @@ impl Account {
         let title = FaultNamer { words, sim, leader: failover.previous }.name(&faults);
         let Some((title, mark)) = title.zip(faults.all().last().map(|it| it.mark)) else { return self };
         let text = match printed_span(failover.since.at, mark.at) {
-            0 => String::new(),
+            time if time == 0 || faults.all()[0].mark.at < mark.at => String::new(),
             time => t!("failover-meanwhile", is_first = failover.previous.is_none(), time = format_duration(time)),
         };
         let position = self.rows.iter().take_while(|row| row.mark.is_some_and(|it| it <= mark)).count();

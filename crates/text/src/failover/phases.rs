@@ -36,9 +36,13 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
     };
     let phase = match kind {
         PhaseKind::Detection if failover.is_reunion() => "rivalry",
+        PhaseKind::Election if failover.is_reunion() => "settling",
         PhaseKind::Detection if has_timeout && sim.has_service() => "expiry",
         PhaseKind::Detection if has_timeout => "timeout",
         PhaseKind::Detection if failover.previous.is_none() => "startup",
+        PhaseKind::Detection if failover.cause.problem == Problem::Handover && failover.detection.is_some() => {
+            "handover"
+        }
         PhaseKind::Detection if failover.win.is_some() => "unnoticed",
         PhaseKind::Poll if matches!(sim.service_record(), Some(CoordinationState::Queue { .. })) => "tick",
         PhaseKind::StillLeading if has_other_leaders(sim, failover) => "led",
@@ -46,6 +50,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
             "status"
         }
         PhaseKind::Service if failover.waits.iter().any(|it| it.kind == kind) => "demotion",
+        PhaseKind::Service if matches!(sim.service_record(), Some(CoordinationState::Lease { .. })) => "claim",
         PhaseKind::Blocked if failover.stalls.iter().all(|it| matches!(it.obstacle, Obstacle::Deferred(_))) => {
             "failsafe"
         }

@@ -8,6 +8,7 @@ mod answers {
     mod menus;
     mod open_episodes;
     mod random_runs;
+    mod second_faults;
 }
 mod failover {
     mod activity;

@@ -78,6 +78,10 @@ impl ActionLog {
             began = last.began;
         }
         let situation = Situation::of(sim);
+        let previous = self.accounts.iter().rev().take(FOLLOWED_ACCOUNTS).find_map(|it| match &it.effect {
+            Effect::Survived(watch) if !watch.is_over => Some(watch.until),
+            _ => None,
+        });
         let effect = match action.fault {
             _ if is_refused => Effect::Refused(step.reason),
             _ if kind == ActionKind::Request => {
@@ -85,7 +89,7 @@ impl ActionLog {
                 self.follow_request(sim, &action.fault, first)
             }
             _ if let Some(recovery) = Recovery::begin(sim, &actions, &situation) => Effect::Recovery(recovery),
-            _ => Effect::Survived(Watch::begin(sim, &actions, &situation)),
+            _ => Effect::Survived(Watch::begin(sim, &actions, &situation, previous.unwrap_or(sim.now()))),
         };
         let has_harm = |failover| {
             let cost = sim.accounts().cost(failover);

@@ -179,9 +179,9 @@ fn has_caught_up(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bo
     if let Some(replication) = sim.replication() {
         return replication.databases.iter().any(|it| it.node == node && it.streams_from.is_some());
     }
-    let is_awaited = || sim.facts().writability().is_some_and(|it| it.absent.contains(node));
     match sim.service_record() {
-        Some(CoordinationState::Partition { in_sync, .. }) if !in_sync.contains(&node) || is_awaited() => false,
+        Some(CoordinationState::Partition { in_sync, .. }) if !in_sync.contains(&node) => false,
+        _ if sim.facts().writability().is_some_and(|it| it.absent.contains(node)) => false,
         _ => has_committed_entries(sim, node, leader),
     }
 }

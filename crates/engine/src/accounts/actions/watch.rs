@@ -75,13 +75,16 @@ pub struct Watch {
     /// The step that showed the fault to be harmless. `None` while it is watched, or if something else happened first.
     pub settled: Option<Mark>,
     pub is_over: bool,
-    until: Micros,
+    /// Whether the fault came while the previous one was still watched.
+    pub is_sequel: bool,
+    pub(super) until: Micros,
 }
 
 impl Watch {
-    pub(super) fn begin(sim: &dyn Simulation, actions: &Faults, situation: &Situation) -> Watch {
+    /// An earlier fault can still depose the leader `until` then.
+    pub(super) fn begin(sim: &dyn Simulation, actions: &Faults, situation: &Situation, until: Micros) -> Watch {
         let reach = situation.leader.map(|leader| Reach::of(sim, actions, leader)).unwrap_or_default();
-        let mut watch = Watch { reach, until: sim.now(), ..Watch::default() };
+        let mut watch = Watch { reach, until, is_sequel: until > sim.now(), ..Watch::default() };
         let Some(leader) = situation.leader.filter(|&leader| affects_timers(sim, actions, leader)) else {
             return watch;
         };

@@ -24,8 +24,8 @@ impl Explained for crate::protocols::ring::Ring {
 }
 
 /// The nodes on the old leader's side also wait for answers, but to its heartbeats.
-fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, silent: NodeSet) -> Option<Waited> {
-    let node = sim.node(step.process.filter(|_| step.is_timer(sim, "answer"))?);
+fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, _: NodeSet) -> Option<Waited> {
+    let (node, silent) = (sim.node(step.process?), NodeSet::from(step.skipped()?));
     let is_electing = node.role() == Role::Candidate || node.known_leader() != failover.previous;
     // A node whose acknowledgment is on its way has already passed the message on.
     let messages = sim.messages_in_flight().map(|flight| flight.message);

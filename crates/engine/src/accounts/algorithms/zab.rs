@@ -22,7 +22,9 @@ impl Explained for crate::protocols::zab::Zab {
 fn restarts(sim: &dyn Simulation, step: &Step) -> bool {
     step.notes.iter().any(|&note| match note {
         Note::LeaderLost { leader } => {
-            sim.facts().last_elected() != Some(leader) || has_voted_since_last_tenure(sim, step)
+            let has_other_winner =
+                sim.nodes().any(|it| it.is_up() && it.id() != leader && it.known_leader() == Some(it.id()));
+            !has_other_winner && (sim.facts().last_elected() != Some(leader) || has_voted_since_last_tenure(sim, step))
         }
         Note::LeadershipAbandoned { .. } => {
             sim.facts().step_downs().last().is_none_or(|it| it.step != Mark::now(sim).event)

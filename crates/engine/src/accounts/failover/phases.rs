@@ -187,12 +187,15 @@ impl Accounts<'_> {
         {
             add(PhaseKind::Poll, from + timeout, detection.mark.at);
         }
+        let counts_votes = failover.attempts.iter().any(|attempt| attempt.asks_for.is_some());
+        let start = if counts_votes {
+            failover.leading_attempt().map(|attempt| attempt.began)
+        } else {
+            failover.election_start()
+        };
         let was_electing = failover.detection.is_some_and(|it| it.means == Means::AlreadyElecting);
-        add(
-            if was_electing { PhaseKind::Election } else { PhaseKind::Detection },
-            0,
-            failover.detection.map_or(end, |detection| detection.mark.at),
-        );
+        let noticed = failover.detection.map(|it| it.mark).into_iter().chain(start).min();
+        add(if was_electing { PhaseKind::Election } else { PhaseKind::Detection }, 0, noticed.map_or(end, |it| it.at));
         if self.sim.has_service() && failover.detection.is_some_and(|it| matches!(it.means, Means::SteppedDown(_))) {
             add(PhaseKind::Service, 0, failover.attempts.first().map_or(end, |attempt| attempt.began.at));
         }
@@ -202,12 +205,6 @@ impl Accounts<'_> {
             add(PhaseKind::Synchronization, chosen.at, end);
         }
         add(PhaseKind::Announcement, failover.win.as_ref().map_or(end, |win| win.mark.at), end);
-        let counts_votes = failover.attempts.iter().any(|attempt| attempt.asks_for.is_some());
-        let start = if counts_votes {
-            failover.leading_attempt().map(|attempt| attempt.began)
-        } else {
-            failover.election_start()
-        };
         if let Some(start) = start.or(failover.win.as_ref().map(|win| win.mark)).filter(|_| !failover.is_recovery()) {
             add(PhaseKind::Election, start.at, end);
         }

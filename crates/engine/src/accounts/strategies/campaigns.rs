@@ -135,12 +135,13 @@ impl Failover {
         let is_ordered = own.is_some_and(|attempt| attempt.is_ordered);
         // A candidate that is cut off has no attempt, though it may have asked earlier.
         let is_unheard = |other: &Candidacy| {
-            (self.since.at..began).contains(&other.from) && self.attempts.iter().all(|it| it.node != other.node)
+            let is_earlier = other.from < began && (self.since.at <= other.from || other.term == candidacy.term);
+            is_earlier && self.attempts.iter().all(|it| it.node != other.node)
         };
         let head = match rival {
             _ if !is_ordered
                 && electorate.len() > 1
-                && electorate.nodes().all(|other| other == node || !sim.facts().can_compete(other)) =>
+                && electorate.nodes().all(|other| (other == node) == sim.facts().can_compete(other)) =>
             {
                 Head::Only
             }

@@ -45,6 +45,9 @@ pub fn find_defeat(sim: &dyn Simulation, candidacy: &Candidacy) -> (Defeat, Faul
         None if sim.nodes().any(is_rival) => Defeat::Outvoted,
         None => Defeat::Unfinished,
     };
+    if step.process == Some(node) && step.is_action() {
+        return (defeat, Faults::of(sim.current_action().iter().filter(|_| defeat == Defeat::Unfinished)));
+    }
     let were_due = sim.now() - candidacy.from > 2 * sim.kernel().usual_latency;
     let was_late = matches!(defeat, Defeat::Unfinished | Defeat::Preempted) && were_due && sim.is_quorum(node, willing);
     (defeat, if was_late { delays(sim, candidacy, willing & voters) } else { Faults::default() })

@@ -175,6 +175,8 @@ impl<S: Strategy> FailoverReader<S> {
         let has_more_steps = now.follows_fault() && sim.next_event_at() == Some(sim.now());
         let is_waking = |it| has_more_steps && sim.node(it).status_since() == sim.now();
         let Some(node) = now.winner.or(survivor.filter(|&it| !is_waking(it))) else { return };
+        // An obstacle that is still there has not prevented this win.
+        failover.stalls.pop_if(|stall| stall.ended.is_none() && now.winner.is_some());
         failover.end_stall(sim);
         failover.close_attempts(sim, node);
         failover.other_winners.retain(|it| it.node != node);

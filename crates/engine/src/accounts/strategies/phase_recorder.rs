@@ -15,6 +15,8 @@ pub struct PhaseRecorder {
     /// The nodes that have given up on the same round of a shared election.
     restarted: NodeSet,
     last_election_delivery: Micros,
+    /// Each wait for an answer, with the node that waited.
+    waiters: Vec<(ProcessId, Phase)>,
 }
 
 impl PhaseRecorder {
@@ -46,6 +48,12 @@ impl PhaseRecorder {
             && sim.facts().takes_part(node)
         {
             failover.add_wait(Phase { kind, from, until: sim.now() });
+            self.waiters.extend(failover.waits.last().filter(|it| it.until == sim.now()).map(|&it| (node, it)));
+        }
+        // The other side of a partition has an election of its own.
+        if let Some(winner) = now.winner.filter(|_| sim.elects_highest_id()) {
+            let is_apart = |waiter| waiter != winner && !sim.network().is_linked(waiter, winner);
+            failover.waits.retain(|&wait| !self.waiters.iter().any(|&(waiter, own)| own == wait && is_apart(waiter)));
         }
         let sender: NodeSet = step.delivery.iter().map(|it| it.message.from).filter(|it| it.is_node()).collect();
         let asked = step.sent.iter().map(|&(.., to)| to).filter(|to| to.is_node()).collect::<NodeSet>() - sender;

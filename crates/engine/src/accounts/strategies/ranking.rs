@@ -5,7 +5,7 @@ use crate::accounts::Moment;
 use crate::accounts::blame::{self, Wait, explain_suspicion, separating, tenure_start};
 use crate::accounts::failover::{Attempt, Failover, Obstacle, OtherWinner, Problem, Silence, Win};
 use crate::sim::journal::{Detection, Means, Reaction};
-use crate::sim::{ProcessId, Role, Simulation};
+use crate::sim::{MessageRef, ProcessId, Role, Simulation};
 use std::sync::Arc;
 
 #[derive(Clone, Debug, Default)]
@@ -22,6 +22,7 @@ impl Strategy for Ranking {
 
     fn begin(&mut self, now: Moment, last: &mut Arc<Failover>) -> Option<Failover> {
         let sim = now.sim;
+        self.leaders.retain(|&(leader, _)| !sim.node(leader).is_down() || !is_spare(sim, leader));
         if let Some(leader) = self.newly_troubled(now) {
             return Some(Failover::new(sim, Some(leader), Self::failure(now, leader)?, None));
         }
@@ -107,6 +108,7 @@ impl Ranking {
             let before = std::mem::replace(known, Self::problem(now.sim, *leader));
             // A rival that has only just won has its own reason.
             if known.is_some_and(|it| Some(it) != before && (now.winner.is_none() || !matches!(it, Problem::Rival(_))))
+                && !is_spare(now.sim, *leader)
             {
                 troubled = troubled.filter(|&it| !now.sim.node(it).is_up()).or(Some(*leader));
             }
@@ -157,6 +159,14 @@ impl Ranking {
         }
         reopens
     }
+}
+
+/// Whether a `leader` has stopped, and no running node will miss it, because each of them leads or follows another.
+fn is_spare(sim: &dyn Simulation, leader: ProcessId) -> bool {
+    let will_arrive = |it: MessageRef| it.from == leader && !sim.network().is_blocked(leader, it.to);
+    !sim.node(leader).is_up()
+        && sim.facts().all_follow(sim.facts().running_leaders())
+        && !sim.messages_in_flight().any(|flight| will_arrive(flight.message))
 }
 
 /// Of several running leaders, the step's winner replaces the one that it followed last, unless it reaches only the `latest`.

@@ -75,6 +75,9 @@ impl Strategy for Service {
         if failover.detection.is_none_or(is_step_down) {
             self.follow_countdown(now, failover);
             self.notice(now, failover);
+            if now.winner.is_some() && now.winner == failover.previous {
+                failover.notice_first(sim, self.step_down, None);
+            }
             head_start(now, failover, |_, _, _| true);
         }
         if let Some(leader) = failover.previous {

@@ -106,8 +106,7 @@ impl Journal {
         let Some(process) = step.process else { return };
         let rules = sim.failover_rules();
         let mut means = (rules.expiry)(sim, step);
-        let may_change = !step.notes.is_empty() || sim.facts().running_leaders().is_empty() && !step.is_routine(sim);
-        if let Some(dismissal) = rules.dismissal.filter(|_| may_change && !process.is_node()) {
+        if let Some(dismissal) = rules.dismissal.filter(|_| !process.is_node() && !step.is_routine(sim)) {
             let previous = std::mem::replace(&mut self.holder, sim.facts().tenure_on_record());
             means = previous.filter(|_| previous != self.holder).map(|(node, _)| dismissal(sim, step, node));
         }

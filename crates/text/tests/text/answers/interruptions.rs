@@ -17,7 +17,7 @@ fn a_restarted_leader_that_wins_again_did_not_stay_the_leader() {
 #[test]
 fn a_client_reaches_zookeeper_before_there_is_a_leader() {
     let player = play("zookeeper, first_leader: N1", "at: 4s, crash: N1; at: 4400ms, restart: N1", 8);
-    assert_story(&player, &["N1 rejoined", "N1 reached ZooKeeper after 87 ms"]);
+    assert_story(&player, &["N1 rejoined", "N1 connected to ZooKeeper after 87 ms"]);
     assert_eq!(earlier(&player), ["The scenario crashed leader N1. N3 took over."]);
 }
 
@@ -187,7 +187,7 @@ fn a_holder_that_stepped_down_takes_its_own_lease_without_a_race() {
 #[test]
 fn the_faults_during_a_failover_share_a_row_of_it_and_hide_nothing() {
     let player = play("lease, first_leader: N1", "at: 2s, pause: N1; at: 2010ms, crash: N2; at: 2050ms, pause: N3", 9);
-    let row = "crashed N2 and paused N3. That was 50 ms into the failover";
+    let row = "crashed N2 and paused N3.\n";
     assert_story(&player, &["took over after", "paused leader N1", row, "noticed", "leaderless for", "N1 is paused"]);
     assert_eq!(earlier(&player), Vec::<String>::new());
 }
@@ -215,7 +215,7 @@ fn the_crash_of_a_successor_is_why_its_handover_failed() {
 fn a_crash_that_closes_connections_is_not_said_to_await_a_timeout() {
     let mut player = play("zab", "at: 3s, crash: leader", 3);
     player.advance(2 * MILLISECOND);
-    assert_story(&player, &["crashed leader N5", "Not noticed yet"]);
+    assert_story(&player, &["crashed leader N5", "No takeover yet"]);
 }
 
 #[test]

@@ -92,7 +92,7 @@ fn a_leader_that_gives_up_its_place_does_not_await_its_expiry() {
     for cluster in ["zookeeper", "lease"] {
         let mut player = play(&format!("{cluster}, first_leader: N1"), "at: 5s, resign: 1; at: 5001ms, pause: 1", 5);
         player.advance(2 * MILLISECOND);
-        assert!(story(&player).ends_with("Not noticed yet."), "{}", story(&player));
+        assert!(story(&player).ends_with("No takeover yet."), "{}", story(&player));
     }
 }
 
@@ -107,10 +107,7 @@ fn the_last_heartbeats_of_one_of_two_leaders_can_still_cause_an_election() {
 #[test]
 fn a_failover_counts_the_messages_of_an_election_that_it_interrupted() {
     let player = play("bully", "at: 2004ms, timeout_now: 2; at: 2014ms, crash: 5", 4);
-    assert_story(
-        &player,
-        &["N2 continued the previous election", "took 12 messages. 6 Election, 3 OK and 3 Coordinator"],
-    );
+    assert_story(&player, &["The previous election went on", "took 12 messages. 6 Election, 3 OK and 3 Coordinator"]);
 }
 
 #[test]
@@ -129,7 +126,7 @@ fn a_late_renewal_won_no_race() {
 fn the_restart_of_a_service_is_told_before_the_leader_has_renewed() {
     let mut player = play("lease, first_leader: N1", "at: 5s, crash: S1; at: 5278ms, restart: S1", 5);
     player.advance(279 * MILLISECOND);
-    assert_story(&player, &["crashed the lease service", "restarted the lease service", "Not noticed yet"]);
+    assert_story(&player, &["crashed the lease service", "restarted the lease service", "No takeover yet"]);
 }
 
 #[test]

@@ -48,14 +48,9 @@ fn a_pre_vote_against_a_working_leader_is_part_of_the_election() {
 }
 
 #[test]
-fn a_node_that_already_led_neither_takes_over_nor_recovers() {
+fn a_node_that_already_led_does_not_take_over() {
     let player = play("bully", "at: 2s, link: {from: 5, to: 4, loss: 90%}; at: 5s, crash: 5", 6);
     assert_eq!(latest(&player).outcome.unwrap(), "N4 leads again after 394 ms");
-    for cluster in ["bully", "ring"] {
-        let player = play(cluster, "at: 3s, isolate: 5; at: 8s, crash: 5", 9);
-        assert_eq!(latest(&player).outcome.unwrap(), "N4 kept the leadership");
-        assert_tells(&player, &["crashed leader N5", "It was already leading"]);
-    }
 }
 
 #[test]

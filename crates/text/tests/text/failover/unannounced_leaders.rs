@@ -63,9 +63,9 @@ fn one_crash_is_one_failover_even_if_a_late_timeout_repeats_the_election() {
 
 #[test]
 fn an_election_that_outlasts_its_winner_waits_for_that_node_and_needs_no_detection() {
-    for (seed, node) in [(5, "N4"), (10, "N3")] {
+    for seed in [5, 10] {
         let player = play(&format!("bully, seed: {seed}"), "at: 19ms, isolate: 5", 1);
-        assert_tells(&player, &[&format!("{node} continued the previous election")]);
+        assert_tells(&player, &["The previous election went on"]);
         let ids: Vec<_> = player
             .sim()
             .accounts()

@@ -178,8 +178,8 @@ fn the_wait_for_a_check_of_the_lease_remains_a_phase_if_that_standby_then_fails(
 
 #[test]
 fn many_waits_for_replies_merge_into_one_phase() {
-    let script = "at: 2988ms, pause: 5; at: 3597ms, isolate: 2; at: 4267ms, cut: {from: 4, to: 3}";
-    let player = play("ring, seed: 9", script, 5);
+    let crashes: String = (3..=15).rev().step_by(2).map(|node| format!("at: 3s, crash: {node}; ")).collect();
+    let player = play("ring, nodes: 15", &(crashes + "at: 3001ms, timeout_now: 1"), 9);
     let ids: Vec<_> = player
         .sim()
         .accounts()
@@ -187,7 +187,7 @@ fn many_waits_for_replies_merge_into_one_phase() {
         .iter()
         .map(|phase| phase.kind.id())
         .collect();
-    assert_eq!(ids, ["detection", "unanswered"]);
+    assert_eq!(ids, ["detection", "election", "unanswered", "election"]);
 }
 
 #[test]

@@ -118,7 +118,8 @@ impl Claim<'_> {
         // A client that never noticed the gap has no new connection.
         let first_contact =
             |&node| self.events_of(node).find(is_connection).or(self.events_of(node).find(|it| is_delivery(it)));
-        let contacts: Option<Vec<&Event>> = self.subjects(&[" reached ZooKeeper"])?.iter().map(first_contact).collect();
+        let contacts: Option<Vec<&Event>> =
+            self.subjects(&[" connected to ZooKeeper"])?.iter().map(first_contact).collect();
         Some(contacts.is_some_and(|contacts| contacts.iter().map(|it| it.at).max() == Some(self.at)))
     }
 
