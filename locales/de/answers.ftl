@@ -66,7 +66,7 @@ answer-still-leads =
         [true] führte
        *[false] führt
     } noch
-answer-overtaken = { $leader } führte bei der nächsten Aktion oder beim nächsten Failover noch
+answer-overtaken = { $leader } blieb vorerst Leader
 answer-carries-on =
     { $leader } { $past ->
         [true] machte
@@ -231,17 +231,19 @@ answer-stepped-down-too-late = { $node } trat erst zurück, als sein Schreibzugr
 answer-found-leader =
     { $service ->
         [queue] Für { $nodes } stand die Verbindung zu ZooKeeper { $after }
-       *[other] Bei { $nodes } war der Leader { $after } bekannt
+        [lock] Für { $nodes } war die Lease { $after } als vergeben zu sehen
+        [database] Für { $nodes } war der Leader-Key { $after } als vergeben zu sehen
+       *[other] { $nodes } { $count ->
+            [one] war
+           *[other] waren
+        } { $after } wieder beim Leader
     }
 answer-learned =
     { $service ->
         [queue] { $leader } stand in der Warteschlange weiter vorn.
         [lock] Laut dem Dienst hielt { $leader } die Lease.
         [database] Laut dem Dienst hielt { $leader } den Leader-Key.
-       *[other] { $count ->
-            [one] Der Knoten erfuhr
-           *[other] Die Knoten erfuhren
-        }, dass { $leader }{ $in_term } führte.
+       *[other] { $leader } führte{ $in_term }.
     }
 answer-queued =
     { $count ->
@@ -301,8 +303,7 @@ answer-left-over =
        *[other] haben
     } noch { $values }, ohne Commit
 answer-until-overwritten = Ein späterer Schreibvorgang bei { $leader } ersetzt so einen Wert, indem er seinen Slot belegt.
-answer-awaits-leader = Die Führung ist noch offen
-answer-nobody-to-follow = Für { $nodes } gibt es noch keinen Leader.
+answer-awaits-leader = Die Führung ist noch offen.
 answer-awaits-nodes =
     { $has_found ->
         [true] Warten auf das Aufholen von { $nodes }

@@ -291,7 +291,10 @@ failover-led-briefly = Der Sieg von { $node } hielt nicht
 failover-election-restarted = Die Wahl musste neu beginnen
 failover-blocked = { $time } lang war keine Übernahme möglich
 failover-blocked-until =
-    { $time } lang war keine Übernahme möglich, bis { $by_user ->
+    { $time } lang war keine Übernahme möglich, { $is_prompt ->
+        [true] bis
+       *[false] bis kurz nachdem
+    } { $by_user ->
         [true] du { $did } hast
        *[false] das Szenario { $did } hat
     }
@@ -349,11 +352,11 @@ failover-defeat-refused =
         [one] lehnte ab
        *[other] lehnten jeweils ab
     }: { $reason }
-failover-defeat-unfinished = { $node } wartete vergeblich auf ein Ergebnis
+failover-defeat-unfinished = { $node } gab die unentschiedene Wahl auf
 failover-defeat-unseated =
-    { $has_terms ->
+    { $has_rival ->
         [true] { $node } gewann, wurde aber von einem Rivalen verdrängt ({ $term_word } zu niedrig)
-       *[false] { $node } gewann, wurde aber abgesetzt, bevor sich der Cluster stabilisiert hatte
+       *[false] { $node } gewann, verlor aber die Führung, bevor sich der Cluster stabilisiert hatte
     }
 failover-defeat-no-quorum =
     { $nodes } { $count ->
@@ -537,7 +540,11 @@ failover-passed-over =
 failover-absent-divided = kein anderer Knoten hätte gewinnen können
 failover-absent-skipped = die Wahl lief ohne { $nodes } weiter
 failover-slow-takeover = die Übernahme dauerte länger
-failover-winner-returned = { $node } konnte wieder teilnehmen
+failover-winner-returned =
+    { $is_heal ->
+        [true] { $node } hatte wieder Kontakt
+       *[false] { $node } konnte wieder teilnehmen
+    }
 failover-absent =
     { $choice ->
         [first_in_sync] Nicht mehr in der ISR: { $nodes }.
@@ -635,7 +642,7 @@ failover-cost-lingers =
     { $state ->
         [paused] { $leader } ist pausiert und weiß nichts von seiner Ablösung.
         [backoff] { $leader } hält sich noch für den Leader: Die Verbindungen stehen wieder, aber TCP hat noch nicht neu gesendet.
-        [writing] { $leader } handelt weiter als Leader, und nichts hält ihn auf.
+        [writing] { $leader } handelt weiter als Leader, und kein Fencing hält ihn auf.
         [fenced] { $leader } hält sich noch für den Leader, aber Fencing stoppt seine Schreibvorgänge.
         [unique] { $leader } hält sich noch für den Leader, aber der eindeutige Schlüssel verhindert doppelte Läufe.
         [idempotent] { $leader } hält sich noch für den Leader, aber der Idempotenzschlüssel verhindert eine zweite Belastung.

@@ -68,7 +68,7 @@ answer-still-leads =
         [true] led
        *[false] leads
     }
-answer-overtaken = { $leader } still led when the next action or failover came
+answer-overtaken = { $leader } remained the leader for the moment
 answer-carries-on =
     { $leader } { $past ->
         [true] carried
@@ -231,17 +231,19 @@ answer-stepped-down-too-late = { $node } stepped down too late to stop its write
 answer-found-leader =
     { $service ->
         [queue] { $nodes } connected to ZooKeeper { $after }
-       *[other] { $nodes } found the leader { $after }
+        [lock] { $nodes } found the lease taken { $after }
+        [database] { $nodes } found the leader key taken { $after }
+       *[other] { $nodes } { $count ->
+            [one] was
+           *[other] were
+        } back with the leader { $after }
     }
 answer-learned =
-    { $count ->
-        [one] It
-       *[other] They
-    } { $service ->
-        [queue] waited in the queue, where { $leader } was first.
-        [lock] read that { $leader } held the lease.
-        [database] read that { $leader } held the leader key.
-       *[other] learned that { $leader } was leading{ $in_term }.
+    { $service ->
+        [queue] { $leader } was first in the queue.
+        [lock] The record named { $leader } as the holder.
+        [database] The key named { $leader } as the primary.
+       *[other] { $leader } was leading{ $in_term }.
     }
 answer-queued =
     { $count ->
@@ -304,12 +306,11 @@ answer-left-over =
        *[other] hold
     } { $values }, uncommitted
 answer-until-overwritten = A later write to { $leader } will replace such a value by taking its slot.
-answer-awaits-leader = The leadership is still open
-answer-nobody-to-follow = There is no leader yet for { $nodes } to follow.
+answer-awaits-leader = The leadership is still open.
 answer-awaits-nodes =
     { $has_found ->
         [true] Waiting for { $nodes } to catch up
-       *[false] Waiting for { $nodes } to find the leader
+       *[false] Waiting for { $nodes } to rejoin
     }
 answer-awaits-tcp = The links have healed, but TCP has yet to retransmit.
 answer-still-cut-off = { $nodes } still can't reach { $peer }.

@@ -291,7 +291,10 @@ failover-led-briefly = { $node }'s win didn't last
 failover-election-restarted = The election had to start again
 failover-blocked = No takeover was possible for { $time }
 failover-blocked-until =
-    No takeover was possible for { $time }, until { $by_user ->
+    No takeover was possible for { $time }, { $is_prompt ->
+        [true] until
+       *[false] until after
+    } { $by_user ->
         [true] you
        *[false] the scenario
     } { $did }
@@ -349,11 +352,11 @@ failover-defeat-refused =
         [one] refused
        *[other] each refused
     }: { $reason }
-failover-defeat-unfinished = { $node } gave up waiting for the election to finish
+failover-defeat-unfinished = { $node } gave up on the unfinished election
 failover-defeat-unseated =
-    { $has_terms ->
+    { $has_rival ->
         [true] { $node } won, but a rival's higher { $term_word } unseated it
-       *[false] { $node } won, but was unseated before the cluster had settled
+       *[false] { $node } won, but lost the leadership before the cluster had settled
     }
 failover-defeat-no-quorum =
     { $nodes } { $count ->
@@ -537,7 +540,11 @@ failover-passed-over =
 failover-absent-divided = no other node could have won
 failover-absent-skipped = the election went ahead without { $nodes }
 failover-slow-takeover = the takeover took longer
-failover-winner-returned = { $node } could take part again
+failover-winner-returned =
+    { $is_heal ->
+        [true] { $node } was back in contact
+       *[false] { $node } could take part again
+    }
 failover-absent =
     { $choice ->
         [first_in_sync] { $nodes } had left the ISR.
@@ -635,7 +642,7 @@ failover-cost-lingers =
     { $state ->
         [paused] { $leader } is paused, and doesn't know that it was replaced.
         [backoff] { $leader } still thinks it leads: its links have healed, but TCP has yet to retransmit.
-        [writing] { $leader } still acts as leader, and nothing stops it.
+        [writing] { $leader } still acts as leader, and no fencing stops it.
         [fenced] { $leader } still thinks it leads, but fencing stops its writes.
         [unique] { $leader } still thinks it leads, but the unique key stops it from repeating a run.
         [idempotent] { $leader } still thinks it leads, but the idempotency key stops a second charge.

@@ -139,6 +139,11 @@ impl<'a> Teller<'a> {
         let why = self.describe_reason(reason.unwrap_or(Reason("nobody_fits")));
         let action = self.account.actions.all().first().map(|first| &first.action);
         let id = match action.map_or("", |it| it.fault.id()) {
+            id if self.is_by_user()
+                && let Some(label) = self.words.find(&["button.", id].concat()) =>
+            {
+                label
+            }
             "mend" => "heal_link",
             "resign" => "step_down",
             id => id,

@@ -139,15 +139,21 @@ impl Teller<'_> {
             let reason = sentence_case(&describe_cause(self.words, self.sim, step_down.cause)) + ".";
             return Some(Row::new(RowKind::Learned, Some(mark), title, vec![reason]));
         }
-        let (mark, service, count) = (recovery.rejoined?, self.service, recovery.followers.len());
-        let title =
-            t!("answer-found-leader", nodes = format_node_set(recovery.followers), service, after = self.after(mark));
+        let (mark, service, count) =
+            (recovery.rejoined?, self.service, Some(recovery.followers.len()).filter(|&it| it > 0)?);
+        let title = t!(
+            "answer-found-leader",
+            nodes = format_node_set(recovery.followers),
+            count,
+            service,
+            after = self.after(mark)
+        );
         let text = recovery.leader.map(|(leader, term)| {
             let outranks =
                 |&node: &ProcessId| self.sim.elects_highest_id() && self.sim.labels().ids.is_higher(node, leader);
             match recovery.followers.nodes().find(outranks) {
                 Some(node) => t!("answer-follows-lower-id", node, leader),
-                None => t!("answer-learned", count, service, leader, in_term = self.words.in_term(term)),
+                None => t!("answer-learned", service, leader, in_term = self.words.in_term(term)),
             }
         });
         Some(Row::new(RowKind::Learned, Some(mark), title, vec![text.unwrap_or_else(|| t!("answer-queued", count))]))
@@ -223,8 +229,9 @@ impl Teller<'_> {
                 t!("answer-may-depose", is_command = false, leader),
             ));
         }
+        let title = t!("answer-awaits-nodes", nodes, has_found = recovery.searching.is_empty());
         let Some(leader) = self.leader_of(recovery) else {
-            return Some(waiting_row(t!("answer-awaits-leader").into(), t!("answer-nobody-to-follow", nodes)));
+            return Some(waiting_row(title, t!("answer-awaits-leader").into()));
         };
         let cut_off = pending & self.account.situation.unreached;
         let text = if pending.nodes().any(|node| sim.node(node).awaits_retransmission()) {
@@ -237,7 +244,6 @@ impl Teller<'_> {
         } else {
             String::new()
         };
-        let title = t!("answer-awaits-nodes", nodes, has_found = recovery.searching.is_empty());
         Some(waiting_row(title, text))
     }
 }

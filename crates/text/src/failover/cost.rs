@@ -121,7 +121,8 @@ impl Teller<'_> {
         let has_rival = cost.lingering.is_some_and(|old| old.until.is_none())
             || cost.ended_overlap.is_some_and(|it| it.until.is_none() && self.failover.ended.is_some())
             || self.failover.other_winners.iter().any(|other| self.sim.node(other.node).is_leader());
-        if has_rival && self.sim.facts().has_split_brain() {
+        let is_latest = self.sim.accounts().failover_after(self.failover.began).is_none();
+        if has_rival && is_latest && self.sim.facts().has_split_brain() {
             facts.add(CostFact::SplitBrain, [t!("failover-cost-split-brain").into()]);
         }
         if let Some(write) = cost.rejection.filter(|_| !facts.has(CostFact::is_alarming)) {

@@ -21,7 +21,7 @@ use crate::formatting::{join_sentences, printed_span};
 use crate::lookup::Words;
 use crate::names::Names;
 use crate::t;
-use conclave_engine::accounts::failover::{Failover, Faults, Mark, Means};
+use conclave_engine::accounts::failover::{Failover, Faults, Mark, Means, join_equal};
 use conclave_engine::sim::{CoordinationState, ProcessId, Simulation};
 pub(crate) use faults::{FaultNamer, was_leader};
 pub(crate) use messages::{describe_kinds, messages_row};
@@ -188,16 +188,14 @@ pub fn tell(words: &Words, sim: &dyn Simulation, failover: &Failover) -> Account
     if failover.is_detected_late() {
         rows.swap(1, 2);
     }
-    let phases = failover.winner().filter(|_| !failover.is_recovery()).map(|_| sim.accounts().phases(failover));
-    Account {
-        phases: phases
-            .into_iter()
-            .flatten()
-            .filter(|it| printed_span(it.from, it.until) > 0)
-            .map(|phase| TimeSpent::new(sim, failover, phase))
-            .collect(),
-        ..Account::new(sim, teller.outcome(), rows)
+    let mut phases = Vec::new();
+    if failover.win.is_some() && !failover.is_recovery() {
+        phases = sim.accounts().phases(failover);
+        phases.retain(|it| printed_span(it.from, it.until) > 0);
+        join_equal(&mut phases);
     }
+    let phases = phases.into_iter().map(|phase| TimeSpent::new(sim, failover, phase)).collect();
+    Account { phases, ..Account::new(sim, teller.outcome(), rows) }
 }
 
 /// Who won a failover and why, or else what it is waiting for, with the default names of the nodes.

@@ -30,6 +30,7 @@ impl Teller<'_> {
                     Some(repair) => t!(
                         "failover-blocked-until",
                         time,
+                        is_prompt = stall.ended.is_some_and(|end| end.at == repair.at),
                         by_user = repair.initiator == Initiator::User,
                         did = self.namer().clause(&[repair])
                     ),
@@ -149,7 +150,11 @@ impl Teller<'_> {
             Defeat::Unseated => t!(
                 "failover-defeat-unseated",
                 node,
-                has_terms = self.sim.has_terms(),
+                has_rival = self
+                    .failover
+                    .attempts
+                    .iter()
+                    .any(|it| it.term > attempt.term && attempt.defeat.is_some_and(|(end, _)| it.began <= end)),
                 term_word = self.words.term_word()
             ),
             Defeat::Unfinished => t!("failover-defeat-unfinished", node),

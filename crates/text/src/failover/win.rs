@@ -128,7 +128,8 @@ impl Teller<'_> {
             } else if matches!(win.choice, Choice::Votes { head: Head::Only, .. }) {
                 t!("failover-absent-divided").into()
             } else {
-                t!("failover-winner-returned", node = win.node)
+                let is_heal = win.faults.all().iter().any(|it| it.action.target.is_none());
+                t!("failover-winner-returned", node = win.node, is_heal)
             };
             return t!("failover-result-of", faults, clause);
         }

@@ -6,7 +6,12 @@ use crate::accounts::blame::service::reaches_majority;
 use crate::accounts::failover::{Faults, Mark, Overwritten};
 use crate::sim::facts::{Standing, Step, StepDown};
 use crate::sim::journal::Effect;
-use crate::sim::{CoordinationState, LogEntry, LogKind, Micros, NodeSet, Note, ProcessId, Role, Simulation, Term};
+use crate::sim::{
+    CoordinationState, LogEntry, LogKind, Micros, NodeSet, Note, ProcessId, Reason, Role, Simulation, Term,
+};
+
+/// Why a ZooKeeper client discards a reply.
+const CLOSED_CONNECTION: Reason = Reason("connection_closed_before");
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Recovery {
@@ -54,7 +59,9 @@ impl Recovery {
         let was_connected = |a, b| !ends.contains(&(a, b)) && sim.node(b).is_up() && sim.network().is_linked(a, b);
         let returns = |&&(node, peer): &&(ProcessId, ProcessId)| match peer {
             _ if !node.is_node() || !sim.node(node).is_up() || Some(node) == leader => false,
-            ProcessId::Node(_) if leader.is_some() => node == peer || Some(peer) == leader && uses_peers(sim),
+            ProcessId::Node(_) if leader.is_some() && !sim.accounts().rules.relays() => {
+                node == peer || Some(peer) == leader && uses_peers(sim)
+            }
             ProcessId::Node(_) => node == peer || !sim.has_service() && side(node) < side(peer),
             _ => peer != ProcessId::Store && !reaches_majority(sim, node, &was_connected),
         };
@@ -91,6 +98,8 @@ impl Recovery {
             return;
         }
         self.record_step(sim, step, situation.leader);
+        let promoted = self.followers & sim.facts().running_leaders();
+        (self.followers, self.searching) = (self.followers - promoted, self.searching | promoted);
         for node in self.searching.nodes() {
             if self.has_settled(sim, step, node, situation.leader) {
                 self.searching = self.searching - node.into();
@@ -112,7 +121,8 @@ impl Recovery {
         self.leading = self.leading.nodes().filter(|&node| sim.node(node).is_leader()).collect();
         let Some(node) = step.process.filter(|&it| it.is_node() && self.nodes.contains(it)) else { return };
         let is_informed = |peer: ProcessId| !peer.is_node() || !self.searching.contains(peer) || Some(peer) == leader;
-        if !self.heard.contains(node) && step.delivery.is_some_and(|flight| is_informed(flight.message.from)) {
+        let delivery = step.delivery.filter(|_| step.reason != Some(CLOSED_CONNECTION));
+        if !self.heard.contains(node) && delivery.is_some_and(|flight| is_informed(flight.message.from)) {
             self.heard.insert(node);
             self.connected = now;
         }

@@ -63,16 +63,16 @@ impl Win {
             | Choice::SynchronousStandby => NodeSet::default(),
             _ => all,
         };
-        let is_cut_off = |other| {
-            !sim.facts().can_compete(other)
-                || matches!(choice, Choice::HighestId(_)) && !sim.network().is_linked(node, other)
-        };
+        let is_cut_off = |other| !sim.facts().can_compete(other);
         let is_with_old_leader = |other| {
             failover.previous.is_some_and(|old| {
                 other == old || is_cut_off(old) && is_cut_off(other) && sim.node(old).connected_nodes().contains(other)
             })
         };
         let absence = |other| match sim.node(other).status() {
+            _ if matches!(choice, Choice::HighestId(_)) && !sim.network().is_linked(node, other) => {
+                Some(Absence::CutOff)
+            }
             Status::Down => Some(Absence::Down),
             Status::Paused => Some(Absence::Paused),
             Status::Up if is_cut_off(other) => {
@@ -88,9 +88,9 @@ impl Win {
         let behind = failover.queue.iter().copied().skip_while(|&other| other != node);
         let beaten: NodeSet =
             failover.defeats().map(|(attempt, ..)| attempt.node).chain(behind).chain([node]).collect();
-        // At time 0, the later nodes have yet to start.
+        // At time 0, the later nodes have yet to start. A winner that is cut off itself has won by earlier messages.
         let is_told = |&other: &ProcessId| {
-            sim.now() > 0 && (matches!(choice, Choice::HighestId(_)) || !is_with_old_leader(other))
+            sim.now() > 0 && !is_cut_off(node) && (matches!(choice, Choice::HighestId(_)) || !is_with_old_leader(other))
         };
         let mut absent: Vec<_> =
             (rivals - beaten).nodes().filter(is_told).filter_map(|it| Some((it, absence(it)?))).collect();

@@ -17,7 +17,7 @@ pub use choice::{Absence, Appointment, Choice, Head, OtherWinner, Win};
 pub(super) use choice::{higher_ids, highest_id};
 pub use cost::{Cost, Overwritten};
 pub use obstacle::{Obstacle, Stall};
-pub use phases::{Phase, PhaseKind};
+pub use phases::{Phase, PhaseKind, join_equal};
 
 use super::Accounts;
 use super::strategies::challenger;

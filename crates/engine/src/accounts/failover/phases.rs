@@ -226,7 +226,8 @@ impl Accounts<'_> {
     }
 }
 
-fn join_equal(phases: &mut Vec<Phase>) {
+/// Merges the neighbors of one kind.
+pub fn join_equal(phases: &mut Vec<Phase>) {
     phases.dedup_by(|next, phase| {
         if [PhaseKind::FailedAttempt, PhaseKind::Retries].iter().all(|it| [next.kind, phase.kind].contains(it)) {
             next.kind = PhaseKind::Retries;

@@ -50,7 +50,7 @@ fn a_cut_link_is_harmless_only_once_its_timers_have_run_out() {
 fn a_restarted_node_fetches_what_it_missed() {
     for cluster in ["raft", "paxos", "zab", "kafka"] {
         let player = play(cluster, "at: 3s, crash: 3; at: 6s, request: x=1; at: 7s, restart: 3", 9);
-        assert_story(&player, &["N3 rejoined", "restarted N3", "N3 found the leader", "N3 fetched x=1"]);
+        assert_story(&player, &["N3 rejoined", "restarted N3", "N3 was back with the leader", "N3 fetched x=1"]);
         let write = earlier_accounts(&words(&player), player.sim(), 1).accounts.remove(0);
         assert_eq!(write.rows[1].title, "N1, N2, N4 and N5 got a copy", "{cluster}");
     }

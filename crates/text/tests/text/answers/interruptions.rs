@@ -126,7 +126,7 @@ fn a_restarted_holder_takes_its_own_lease_without_a_race() {
 #[test]
 fn a_resumed_follower_reads_its_whole_inbox_before_it_counts_as_rejoined() {
     let player = play("zab", "at: 3s, pause: N1; at: 9s, resume: N1, order: inbox_first", 10);
-    assert_story(&player, &["N1 rejoined", "N1 found the leader after"]);
+    assert_story(&player, &["N1 rejoined", "N1 was back with the leader after"]);
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! A second fault or repair, and the nodes and phases that the story credits with its outcome.
 
 use super::helpers::{assert_story, story};
-use crate::failover::helpers::{assert_tells, full_text, latest, play};
+use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::MILLISECOND;
+use conclave_text::answers::earlier_accounts;
 
 fn play_until(cluster: &str, script: &str, milliseconds: u64) -> Player {
     let mut player = play(cluster, script, 0);
@@ -98,5 +99,40 @@ fn a_ring_node_that_skips_its_neighbor_has_not_timed_out() {
 fn a_forced_timeout_is_blamed_for_the_campaign_that_it_ends() {
     let player =
         play("raft, first_leader: N1", "at: 2s, crash: 1; at: 2010ms, timeout_now: 2; at: 2015ms, timeout_now: 2", 3);
-    assert_tells(&player, &["forced N2 to time out, so N2 gave up waiting"]);
+    assert_tells(&player, &["forced N2 to time out, so N2 gave up on"]);
+}
+
+#[test]
+fn a_reply_on_a_closed_connection_is_no_reconnection() {
+    let player = play("zookeeper, seed: 6", "at: 4500ms, isolate: 3; at: 5200ms, heal: true", 8);
+    assert_story(&player, &["N3 connected to ZooKeeper after 241 ms"]);
+}
+
+#[test]
+fn a_returning_standby_that_goes_on_to_win_is_told_as_the_winner() {
+    let player = play("lease, seed: 69", "at: 4832ms, partition: [[1,3,5],[2,4]]; at: 7832ms, heal: true", 14);
+    assert_story(
+        &player,
+        &["N4 came back and took over", "N2 found the lease taken after 549 ms", "N4 won after 109 ms"],
+    );
+}
+
+#[test]
+fn healing_a_link_that_the_ring_does_not_use_brings_no_node_back() {
+    let player = play("ring", "at: 5s, cut: {from: 2, to: 5}; at: 6s, heal: true", 12);
+    assert_story(&player, &["N5 carries on"]);
+}
+
+#[test]
+fn only_the_latest_failover_tells_of_the_current_split_brain() {
+    let player = play("bully", "at: 3s, pause: 5; at: 5s, isolate: 4", 8);
+    let told = earlier_accounts(&words(&player), player.sim(), 1).accounts;
+    assert!(told[0].rows.iter().all(|row| !row.is_alarming), "{told:?}");
+    assert_story(&player, &["More than one leader can write"]);
+}
+
+#[test]
+fn a_winner_that_is_told_to_step_down_has_no_rival() {
+    let player = play("raft, seed: 16", "at: 3000ms, crash: 2; at: 3197ms, step_down: 4", 4);
+    assert_tells(&player, &["N4 won, but lost the leadership"]);
 }

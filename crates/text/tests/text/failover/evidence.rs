@@ -80,7 +80,7 @@ fn a_standbys_fast_clock_is_named_even_if_the_leader_learns_of_the_takeover_firs
 #[test]
 fn the_slow_disks_that_keep_elections_from_finishing_are_named() {
     let script = "at: 1s, slow_disk: 1, time: 700ms; at: 1s, slow_disk: 2, time: 700ms; at: 2s, crash: leader";
-    assert_tells(&play("paxos", script, 6), &["attempts failed", "disk latency", "gave up waiting"]);
+    assert_tells(&play("paxos", script, 6), &["attempts failed", "disk latency", "gave up on"]);
 }
 
 #[test]
@@ -111,10 +111,7 @@ fn a_stale_log_is_named_rather_than_a_request_that_would_have_been_refused_too()
 fn a_slow_voter_is_named_rather_than_a_refusal_that_left_enough_votes() {
     let script = "at: 1s, slow_disk: 2, time: [300ms, 400ms]; at: 2s, drop: {kind: heartbeat, from: leader, every: true};\
         at: 2050ms, crash: 3; at: 4s, heal: true";
-    assert_tells(
-        &play("paxos", script, 6),
-        &["every heartbeat from the leader", "disk latency on N2", "gave up waiting"],
-    );
+    assert_tells(&play("paxos", script, 6), &["every heartbeat from the leader", "disk latency on N2", "gave up on"]);
 }
 
 #[test]
@@ -209,7 +206,7 @@ fn a_candidate_that_a_higher_term_overtook_did_not_split_the_vote() {
 #[test]
 fn a_win_that_a_second_election_undid_is_a_failed_attempt() {
     let player = play("ring", "at: 2s, link: {from: 1, to: 2, latency: 100ms}; at: 3200ms, crash: leader", 8);
-    assert_tells(&player, &["N4's win didn't last", "link between N1 and N2", "was unseated", "N4 won"]);
+    assert_tells(&player, &["N4's win didn't last", "link between N1 and N2", "lost the leadership", "N4 won"]);
 }
 
 #[test]

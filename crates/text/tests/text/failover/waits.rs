@@ -218,7 +218,7 @@ fn a_clock_is_named_only_if_it_noticeably_shortened_the_countdown() {
 fn an_old_leader_that_is_chosen_again_in_vain_has_failed_attempts() {
     let script = "at: 2s, crash: 1; at: 3s, cut: {from: 5, to: 2}; at: 6s, link: {from: 5, to: 3, latency: 2s}";
     let text = full_text(&latest(&play("zab", script, 30)));
-    assert!(text.contains("attempts failed") && text.contains("gave up waiting"), "{text}");
+    assert!(text.contains("attempts failed") && text.contains("gave up on"), "{text}");
 }
 
 #[test]

@@ -117,7 +117,7 @@ fn a_failover_includes_the_stall_that_its_winner_begins_with() {
 #[test]
 fn a_key_makes_a_stale_leader_harmless() {
     let cases = [
-        ("", "nothing stops it", Severity::SplitBrain),
+        ("", "no fencing stops it", Severity::SplitBrain),
         ("unique_key: true", "the unique key stops it", Severity::Normal),
         ("idempotency_key: true", "the idempotency key stops a second charge", Severity::Normal),
     ];

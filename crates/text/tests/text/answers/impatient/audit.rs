@@ -103,7 +103,7 @@ impl Claim<'_> {
     }
 
     fn nodes_heard_of_the_leader(&self) -> Option<bool> {
-        let nodes = self.subjects(&[" found the leader"])?;
+        let nodes = self.subjects(&[" was back with", " were back with", " found the lea"])?;
         let leader = *nodes_in(&self.row.text).last()?;
         let follows = |&node| {
             self.sim.has_service() || self.role(node, |it| it.at <= self.at).is_some_and(|it| it.leader == Some(leader))
@@ -136,7 +136,7 @@ impl Claim<'_> {
     }
 
     fn waiter_was_running(&self) -> Option<bool> {
-        let (waiter, _) = self.row.text.split_once(" gave up waiting")?;
+        let (waiter, _) = self.row.text.split_once(" gave up on")?;
         let is_status =
             |it: &&Event| matches!(it.kind, EventKind::Crashed | EventKind::Paused { .. }) || is_delivery(it);
         Some(self.events_of(*nodes_in(waiter).last()?).rfind(is_status).is_none_or(is_delivery))
@@ -196,8 +196,7 @@ fn check_account(sim: &dyn Simulation, entry: &Entry, rows: &[Row], is_settled: 
     }
     let is_healthy =
         sim.facts().acting_leaders().len() == 1 && sim.network().cut_count == 0 && sim.nodes().all(|node| node.is_up());
-    let is_waiting =
-        |row: &Row| ["Waiting", "The leadership is still open"].iter().any(|start| row.title.starts_with(start));
+    let is_waiting = |row: &Row| row.title.starts_with("Waiting");
     let Entry::Action(account) = entry else {
         let is_open = matches!(entry, Entry::Failover(failover) if failover.ended.is_none());
         return if is_settled && is_healthy && is_open { Err("it never ends".into()) } else { Ok(()) };

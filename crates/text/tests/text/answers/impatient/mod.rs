@@ -70,9 +70,10 @@ fn begin_episode(player: &mut Player, rng: &mut Pcg) -> (ProcessId, Fault) {
             (followers[0], fault_and_repair(rng, followers[0]).0)
         }
         _ => {
-            let (fault, repair) = fault_and_repair(rng, leader);
+            let node = pick(rng, &[leader, leader, leader, followers[0]]);
+            let (fault, repair) = fault_and_repair(rng, node);
             player.apply_action(fault);
-            (leader, repair)
+            (node, repair)
         }
     }
 }
