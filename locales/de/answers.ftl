@@ -4,6 +4,7 @@ answer-quoted = „{ $value }“
 answer-many-values = { $count } Schreibvorgänge
 answer-violation = Eine Safety-Eigenschaft wurde verletzt
 answer-decree = Stand der Entscheidung
+answer-no-leader = Es gab keinen Leader.
 answer-tried =
     { $by_user ->
         [true] Du hast
@@ -229,14 +230,14 @@ answer-follows-lower-id = { $node } wurde bei der Wahl von { $leader } überspru
 answer-stepped-down = { $node } trat { $after } zurück
 answer-stepped-down-too-late = { $node } trat erst zurück, als sein Schreibzugriff schon lief
 answer-found-leader =
-    { $service ->
-        [queue] Für { $nodes } stand die Verbindung zu ZooKeeper { $after }
-        [lock] Für { $nodes } war die Lease { $after } als vergeben zu sehen
-        [database] Für { $nodes } war der Leader-Key { $after } als vergeben zu sehen
-       *[other] { $nodes } { $count ->
-            [one] war
-           *[other] waren
-        } { $after } wieder beim Leader
+    { $count ->
+        [one] { $nodes }
+       *[other] Der letzte von { $nodes }
+    } { $service ->
+        [queue] war { $after } mit ZooKeeper verbunden
+        [lock] fand die Lease { $after } vergeben vor
+        [database] fand den Leader-Key { $after } vergeben vor
+       *[other] war { $after } wieder beim Leader
     }
 answer-learned =
     { $service ->

@@ -115,6 +115,12 @@ failover-problem-stopped =
         [database] { $leader } erneuerte den Leader-Key nicht mehr.
        *[other] Die Heartbeats von { $leader } blieben aus.
     }
+failover-problem-paused =
+    { $service ->
+        [lock] Pausiert konnte { $leader } seine Lease nicht erneuern.
+        [database] Pausiert konnte { $leader } den Leader-Key nicht erneuern.
+       *[other] Pausiert konnte { $leader } keine Heartbeats senden.
+    }
 failover-problem-frozen = Der Agent konnte weder die Führung erneuern noch die Arbeit des Knotens stoppen.
 failover-problem-no-quorum = { $leader } blieben { $reached } von { $total } Stimmberechtigten, zu wenige für neue Commits.
 failover-problem-cut-off = Die Heartbeats von { $leader } konnten { $nodes } nicht mehr erreichen.
@@ -267,7 +273,7 @@ failover-means-vacant =
 failover-means-own-lease = Er sah, dass der Eintrag noch ihn nannte.
 failover-means-rebalance = Er prüft regelmäßig, ob der bevorzugte Leader führt.
 failover-means-electing = Diese Wahl lief noch, also musste kein Knoten fehlende Heartbeats bemerken.
-failover-awaits-heartbeat = Mit der nächsten Nachricht erfahren die Leader voneinander.
+failover-awaits-heartbeat = Mit ihren nächsten Nachrichten erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->
         [lock] Erst muss die Lease von { $leader } ({ $timeout }) enden.
@@ -276,7 +282,7 @@ failover-awaits-expiry =
        *[other] Erst muss die Session von { $leader } ({ $timeout }) enden.
     }
 failover-awaits-lapse = Jeder Standby zählt { $timeout } ab der letzten Erneuerung, die er gesehen hat, und handelt bei seiner nächsten Abfrage.
-failover-awaits-silence = Die letzten Nachrichten von { $leader } sind noch zu den Followern unterwegs.
+failover-awaits-silence = Die letzten Heartbeats von { $leader } können die Follower noch erreichen.
 
 ## What failed, and what is missing
 
@@ -542,7 +548,7 @@ failover-absent-skipped = die Wahl lief ohne { $nodes } weiter
 failover-slow-takeover = die Übernahme dauerte länger
 failover-winner-returned =
     { $is_heal ->
-        [true] { $node } hatte wieder Kontakt
+        [true] die Nachrichten von { $node } kamen wieder durch
        *[false] { $node } konnte wieder teilnehmen
     }
 failover-absent =
@@ -679,7 +685,7 @@ failover-phase =
         [rivalry] Zwei Leader
         [settling] Einigung
         [handover] Übergabe
-        [claim] Warten auf einen Bewerber
+        [lock] Warten auf die Lease
         [startup] Start
         [service] Warten auf den Dienst
         [tick] Prüfen und Löschen
@@ -732,7 +738,7 @@ stall-outlook =
     { $kind ->
         [majority] Ein Leader muss wieder eine Mehrheit erreichen.
         [in_sync_replica] Entweder kommen wieder Fetches von { $nodes }, oder die ISR schrumpft.
-        [last_replica] Ein Replikat muss zurückkehren, denn ohne { $nodes } läge die ISR unter dem Minimum.
+        [last_replica] Ein Replikat muss wieder Fetches senden, denn ohne { $nodes } läge die ISR unter dem Minimum.
         [min_isr] Genug Replikate müssen aufholen und der ISR wieder beitreten.
         [standby] { $nodes } muss sich wieder verbinden, oder Patroni ersetzt oder streicht den Standby.
         [strict_standby] { $nodes } muss sich wieder verbinden, oder Patroni ersetzt den Standby durch ein anderes Replikat.
@@ -744,7 +750,7 @@ stall-returned =
         [in_sync_replica] Von { $nodes } kamen wieder Fetches
         [min_isr] Die ISR enthielt wieder { $nodes }
         [standby] { $nodes } verband sich wieder
-       *[majority] { $leader } erreichte { $nodes } wieder
+       *[majority] { $leader } konnte { $nodes } wieder erreichen
     }
 stall-dropped =
     { $kind ->

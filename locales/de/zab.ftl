@@ -366,4 +366,4 @@ zab-without-never_yields = Ein Leader akzeptiert Follower, deren Historie neuer 
 zab-for-never_yields = Ein fälschlich gewählter Leader verwirft nie Transaktionen, die committet sein könnten.
 zab-without-observers_count = Observer zählen zum Quorum.
 zab-for-observers_count = Jede committete Transaktion liegt auf einer Mehrheit der Server, die den nächsten Leader wählen.
-zab-failover-progress = Die Server stimmen für das neueste Log, dann für die höchste ID, bis ein Quorum einig ist.
+zab-failover-progress = Die Server stimmen für das neueste Log, dann für die höchste ID, und warten kurz auf späte Stimmen.

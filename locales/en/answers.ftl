@@ -6,6 +6,7 @@ answer-many-values = { $count } writes
 answer-violation = A safety property was violated
 answer-decree = Where the decision stands
 # $id is the action's name in a scenario file.
+answer-no-leader = There was no leader.
 answer-tried =
     { $by_user ->
         [true] You
@@ -229,15 +230,15 @@ answer-follows-lower-id = { $node } was skipped when { $leader } was elected, so
 answer-stepped-down = { $node } stepped down { $after }
 answer-stepped-down-too-late = { $node } stepped down too late to stop its write
 answer-found-leader =
-    { $service ->
-        [queue] { $nodes } connected to ZooKeeper { $after }
-        [lock] { $nodes } found the lease taken { $after }
-        [database] { $nodes } found the leader key taken { $after }
-       *[other] { $nodes } { $count ->
-            [one] was
-           *[other] were
-        } back with the leader { $after }
-    }
+    { $count ->
+        [one] { $nodes }
+       *[other] The last of { $nodes }
+    } { $service ->
+        [queue] connected to ZooKeeper
+        [lock] found the lease taken
+        [database] found the leader key taken
+       *[other] was back with the leader
+    } { $after }
 answer-learned =
     { $service ->
         [queue] { $leader } was first in the queue.

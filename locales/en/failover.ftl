@@ -115,6 +115,12 @@ failover-problem-stopped =
         [database] { $leader } stopped renewing the leader key.
        *[other] { $leader }'s heartbeats stopped.
     }
+failover-problem-paused =
+    { $service ->
+        [lock] While paused, { $leader } couldn't renew its lease.
+        [database] While paused, { $leader } couldn't renew the leader key.
+       *[other] While paused, { $leader } couldn't send heartbeats.
+    }
 failover-problem-frozen = The agent could neither renew the leadership nor stop the node's work.
 failover-problem-no-quorum = { $leader } was left with { $reached } of { $total } voters, too few to commit new writes.
 failover-problem-cut-off = { $leader }'s heartbeats could no longer reach { $nodes }.
@@ -169,7 +175,7 @@ failover-gave-up =
     }
 # $why is one of the silences below.
 failover-because = { $clause }, because { $why }.
-failover-silence-cut = a link was cut
+failover-silence-cut = a link had been cut
 failover-silence-stopped = { $node } wasn't running
 failover-silence-lost =
     { $count ->
@@ -267,7 +273,7 @@ failover-means-vacant =
 failover-means-own-lease = It found that the record still named it.
 failover-means-rebalance = It checks regularly whether the preferred leader leads.
 failover-means-electing = That election was still going on, so no node had to notice missing heartbeats.
-failover-awaits-heartbeat = The next message between them will tell each leader about the other.
+failover-awaits-heartbeat = The leaders will learn of each other from their next messages.
 failover-awaits-expiry =
     { $service ->
         [lock] { $leader }'s { $timeout } lease has to end first.
@@ -276,7 +282,7 @@ failover-awaits-expiry =
        *[other] { $leader }'s { $timeout } session has to end first.
     }
 failover-awaits-lapse = Each standby counts down { $timeout } from the last renewal that it saw, and acts at its next check.
-failover-awaits-silence = { $leader }'s last messages are still on their way to the followers.
+failover-awaits-silence = { $leader }'s last heartbeats can still reach the followers.
 
 ## What failed, and what is missing
 
@@ -542,7 +548,7 @@ failover-absent-skipped = the election went ahead without { $nodes }
 failover-slow-takeover = the takeover took longer
 failover-winner-returned =
     { $is_heal ->
-        [true] { $node } was back in contact
+        [true] { $node }'s messages got through again
        *[false] { $node } could take part again
     }
 failover-absent =
@@ -679,7 +685,7 @@ failover-phase =
         [rivalry] Two leaders
         [settling] Settling on one
         [handover] Handover
-        [claim] Waiting for a claim
+        [lock] Waiting for the lease
         [startup] Starting up
         [service] Waiting for the service
         [tick] Check and deletion
@@ -732,7 +738,7 @@ stall-outlook =
     { $kind ->
         [majority] Writes resume when a leader reaches a majority.
         [in_sync_replica] { $nodes } must fetch again, or be removed from the ISR.
-        [last_replica] A replica must return, because the ISR would be below its minimum without { $nodes }.
+        [last_replica] A replica must fetch again, because the ISR would be below its minimum without { $nodes }.
         [min_isr] Enough replicas must catch up and rejoin the ISR.
         [standby] { $nodes } must stream again, or Patroni must replace or drop it.
         [strict_standby] { $nodes } must stream again, or Patroni must replace it with another replica.
@@ -744,7 +750,7 @@ stall-returned =
         [in_sync_replica] { $nodes } began to fetch again
         [min_isr] { $nodes } rejoined the ISR
         [standby] { $nodes } began to stream again
-       *[majority] { $leader } reached { $nodes } again
+       *[majority] { $leader } could reach { $nodes } again
     }
 stall-dropped =
     { $kind ->

@@ -366,4 +366,4 @@ zab-without-never_yields = A leader accepts followers whose history is more rece
 zab-for-never_yields = A leader elected with an outdated history never truncates transactions that may have been committed.
 zab-without-observers_count = Observers count toward the quorum.
 zab-for-observers_count = Every committed transaction is stored on a majority of the servers that elect the next leader.
-zab-failover-progress = The servers vote for the newest log, then the highest ID, until a quorum agrees.
+zab-failover-progress = The servers vote for the newest log, then the highest ID, and wait briefly for late votes.

@@ -21,7 +21,7 @@ use crate::user_text::printable;
 use conclave_engine::accounts::Entry;
 use conclave_engine::accounts::actions::{ActionAccount, Effect};
 use conclave_engine::accounts::failover::Mark;
-use conclave_engine::sim::{Initiator, Reason, ShortText, Simulation, WriteOutcome};
+use conclave_engine::sim::{Initiator, Reason, ShortText, Simulation, Target, WriteOutcome};
 
 /// More values than this are only counted.
 const MAX_LISTED_VALUES: usize = 3;
@@ -136,8 +136,13 @@ impl<'a> Teller<'a> {
     }
 
     fn tell_refusal(&self, reason: Option<Reason>) -> Told {
-        let why = self.describe_reason(reason.unwrap_or(Reason("nobody_fits")));
         let action = self.account.actions.all().first().map(|first| &first.action);
+        let why = match action {
+            Some(it) if it.target.is_none() && it.fault.target() == Some(Target::Leader) => {
+                t!("answer-no-leader").into()
+            }
+            _ => self.describe_reason(reason.unwrap_or(Reason("nobody_fits"))),
+        };
         let id = match action.map_or("", |it| it.fault.id()) {
             id if self.is_by_user()
                 && let Some(label) = self.words.find(&["button.", id].concat()) =>

@@ -109,7 +109,9 @@ impl Teller<'_> {
 
     /// One of the nodes that still leads, and that no other has replaced yet.
     fn disputed_leader(&self, recovery: &Recovery) -> Option<ProcessId> {
-        (recovery.leading & recovery.pending()).nodes().find(|&it| self.leader_of(recovery).is_none_or(|one| one == it))
+        let is_dismissed = |it| self.sim.has_service() && self.sim.facts().leader_on_record() != Some(it);
+        let leads = |&it: &ProcessId| !is_dismissed(it) && self.leader_of(recovery).is_none_or(|one| one == it);
+        (recovery.leading & recovery.pending()).nodes().find(leads)
     }
 
     /// That one of the nodes has won, or has kept its leadership.
@@ -141,13 +143,8 @@ impl Teller<'_> {
         }
         let (mark, service, count) =
             (recovery.rejoined?, self.service, Some(recovery.followers.len()).filter(|&it| it > 0)?);
-        let title = t!(
-            "answer-found-leader",
-            nodes = format_node_set(recovery.followers),
-            count,
-            service,
-            after = self.after(mark)
-        );
+        let after = self.after(mark);
+        let title = t!("answer-found-leader", nodes = format_node_set(recovery.followers), count, service, after);
         let text = recovery.leader.map(|(leader, term)| {
             let outranks =
                 |&node: &ProcessId| self.sim.elects_highest_id() && self.sim.labels().ids.is_higher(node, leader);

@@ -16,9 +16,8 @@ impl Teller<'_> {
         let Some(leader) = situation.leader else { return self.tell_leaderless() };
         let mut rows = vec![self.action_row(self.describe_reach(watch.reach, leader))];
         // After two faults, either may be behind a challenge.
-        rows.extend(
-            watch.challenge.filter(|_| !watch.is_sequel).map(|challenge| self.challenge_row(challenge, leader)),
-        );
+        let is_own = !watch.is_sequel || self.account.kind() == ActionKind::Command;
+        rows.extend(watch.challenge.filter(|_| is_own).map(|challenge| self.challenge_row(challenge, leader)));
         let mark = watch.settled.or(watch.challenge.map(|it| it.mark)).unwrap_or(self.account.began);
         let title = match situation.basis {
             _ if situation.can_commit == Some(false) => {

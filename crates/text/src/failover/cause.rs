@@ -60,7 +60,8 @@ impl Teller<'_> {
             |fits: fn(&Fault) -> bool| self.failover.cause.faults.all().iter().any(|it| fits(&it.action.fault));
         match self.failover.cause.problem {
             Problem::Startup => t!("failover-problem-startup").into(),
-            Problem::Crashed | Problem::Paused => t!("failover-problem-stopped", service, leader),
+            Problem::Crashed => t!("failover-problem-stopped", service, leader),
+            Problem::Paused => t!("failover-problem-paused", service, leader),
             Problem::Frozen => t!("failover-problem-frozen").into(),
             Problem::NoQuorum { reached, total } => t!("failover-problem-no-quorum", leader, reached, total),
             Problem::CutOff(nodes) => t!("failover-problem-cut-off", leader, nodes = format_node_set(nodes)),

@@ -1,5 +1,6 @@
 //! Names the phases of a failover.
 
+use super::service_kind;
 use crate::formatting::{format_duration, format_node_set, printed_span};
 use crate::names::with_names;
 use crate::t;
@@ -50,7 +51,7 @@ pub fn phase_name(sim: &dyn Simulation, failover: &Failover, kind: PhaseKind) ->
             "status"
         }
         PhaseKind::Service if failover.waits.iter().any(|it| it.kind == kind) => "demotion",
-        PhaseKind::Service if matches!(sim.service_record(), Some(CoordinationState::Lease { .. })) => "claim",
+        PhaseKind::Service if service_kind(sim) == "lock" => "lock",
         PhaseKind::Blocked if failover.stalls.iter().all(|it| matches!(it.obstacle, Obstacle::Deferred(_))) => {
             "failsafe"
         }

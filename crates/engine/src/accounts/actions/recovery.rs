@@ -27,7 +27,7 @@ pub struct Recovery {
     pub leading: NodeSet,
     /// Those of them that have found a leader or their place in line.
     pub followers: NodeSet,
-    /// When the last follower had found the leader, or had reached ZooKeeper.
+    /// When the last follower was back with the leader, or had connected to ZooKeeper.
     pub rejoined: Option<Mark>,
     /// The leader that it found. A ZooKeeper client may join the queue while there is none.
     pub leader: Option<(ProcessId, Option<Term>)>,
@@ -173,11 +173,17 @@ fn followed_leader(sim: &dyn Simulation, id: ProcessId, state: Option<Coordinati
         Some(CoordinationState::Lease { holder: known, .. } | CoordinationState::Partition { leader: known, .. }) => {
             known
         }
-        _ => node.known_leader().filter(|&it| node.role() == Role::Follower && node.term() == sim.node(it).term()),
+        _ if node.role() != Role::Follower || is_awaited(sim, id) => None,
+        _ => node.known_leader().filter(|&it| node.term() == sim.node(it).term()),
     }?);
     let leads =
         if sim.has_service() { sim.facts().leader_on_record() == Some(leader.id()) } else { leader.is_leader() };
     (leads && leader.id() != id && leader.is_up() && leader.standing() != Standing::ReplacedLeader).then(|| leader.id())
+}
+
+/// Whether the leader doesn't count on `node` yet for its writes.
+fn is_awaited(sim: &dyn Simulation, node: ProcessId) -> bool {
+    sim.facts().writability().is_some_and(|it| it.absent.contains(node))
 }
 
 fn stranded(sim: &dyn Simulation) -> NodeSet {
@@ -190,8 +196,9 @@ fn has_caught_up(sim: &dyn Simulation, node: ProcessId, leader: ProcessId) -> bo
         return replication.databases.iter().any(|it| it.node == node && it.streams_from.is_some());
     }
     match sim.service_record() {
-        Some(CoordinationState::Partition { in_sync, .. }) if !in_sync.contains(&node) => false,
-        _ if sim.facts().writability().is_some_and(|it| it.absent.contains(node)) => false,
+        Some(CoordinationState::Partition { in_sync, .. }) if !in_sync.contains(&node) || is_awaited(sim, node) => {
+            false
+        }
         _ => has_committed_entries(sim, node, leader),
     }
 }

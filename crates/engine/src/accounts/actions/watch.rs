@@ -4,7 +4,7 @@ use super::ActionKind;
 use super::situation::{Situation, current_leader, uses_peers};
 use crate::accounts::failover::{Faults, Mark};
 use crate::sim::journal::Effect;
-use crate::sim::{Fault, Micros, NodeSet, ProcessId, Reason, Simulation};
+use crate::sim::{Fault, Micros, NodeSet, ProcessId, Reason, Role, Simulation};
 
 /// The followers that have given up on a leader that stayed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -120,7 +120,9 @@ impl Watch {
 
     fn record_challenge(&mut self, sim: &dyn Simulation, leader: ProcessId) {
         let now = Mark::now(sim);
-        if let Some(node) = new_challenger(sim).filter(|&node| node != leader) {
+        if let Some(node) =
+            new_challenger(sim).filter(|&node| node != leader && sim.node(node).role() != Role::Follower)
+        {
             let first =
                 Challenge { mark: now, nodes: node.into(), is_hopeless: false, refusal: None, has_returned: false };
             let challenge = self.challenge.get_or_insert(first);

@@ -30,7 +30,9 @@ fn wait(sim: &dyn Simulation, step: &Step, failover: &Failover, _: NodeSet) -> O
     // A node whose acknowledgment is on its way has already passed the message on.
     let messages = sim.messages_in_flight().map(|flight| flight.message);
     let late: NodeSet = messages.filter(|it| it.to == node.id() && it.from.is_node()).map(|it| it.from).collect();
-    is_electing.then_some((PhaseKind::Unanswered(silent - late), step.timer_set.at))
+    // The timer may be that of a heartbeat, which the node had sent before the election reached it.
+    let joined = sim.journal().reactions().rfind(|it| it.node == node.id() && !it.is_resend).map_or(0, |it| it.mark.at);
+    is_electing.then_some((PhaseKind::Unanswered(silent - late), step.timer_set.at.max(joined)))
 }
 
 /// The other nodes, in the order in which a message from `node` visits them.

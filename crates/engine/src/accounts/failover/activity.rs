@@ -98,7 +98,7 @@ impl Accounts<'_> {
                 flight.sent_event < failover.began.event
             } else {
                 // In a ring, the followers pass a heartbeat on.
-                !sim.has_terms()
+                self.rules.relays()
                     && flight.shape == Shape::Heartbeat
                     && !sim.node(leader).connected_nodes().contains(from)
             };

@@ -80,13 +80,9 @@ impl Failover {
         }
     }
 
-    fn last_defeat(&self) -> Option<Mark> {
-        self.attempts.iter().filter_map(|attempt| Some(attempt.defeat?.0)).max()
-    }
-
     /// When the election that the candidates share began, or began again.
     pub(crate) fn election_start(&self) -> Option<Mark> {
-        let last_defeat = self.last_defeat();
+        let last_defeat = self.attempts.iter().filter_map(|attempt| Some(attempt.defeat?.0)).max();
         Some(self.detection?.mark).max(last_defeat).max(self.stalls.last().and_then(|stall| stall.ended))
     }
 }
@@ -176,7 +172,7 @@ impl Accounts<'_> {
             add(kind, stall.began.at, stall.ended.map_or(end, |mark| mark.at));
         }
         // A wait in an attempt that failed is part of that attempt.
-        let last_defeat = failover.last_defeat().unwrap_or_default().at;
+        let last_defeat = failover.defeats().map(|(_, mark, _)| mark.at).max().unwrap_or(0);
         for wait in &failover.waits {
             let is_outside_attempts = matches!(wait.kind, PhaseKind::Retry | PhaseKind::Backoff)
                 || failover.detection.is_some_and(|it| wait.until <= it.mark.at);

@@ -115,7 +115,10 @@ impl<S: Strategy> Reader for FailoverReader<S> {
             Arc::make_mut(earlier.unwrap_or(&mut latest)).damage.record_overwrites(step);
         }
         stall::follow(&mut self.findings.stalls, sim, &mut latest);
-        self.order = order.filter(|_| latest.ended != Some(Mark::now(sim)));
+        let is_for_winner = |it: &Cause| {
+            it.faults.all().last().zip(latest.win.as_ref()).is_some_and(|(order, win)| order.mark > win.mark)
+        };
+        self.order = order.filter(|it| latest.ended != Some(Mark::now(sim)) || is_for_winner(it));
         self.skips = skips;
         let is_open = latest.ended.is_none();
         self.findings.failovers.push(latest);

@@ -1,7 +1,7 @@
 //! A second fault or repair, and the nodes and phases that the story credits with its outcome.
 
 use super::helpers::{assert_story, story};
-use crate::failover::helpers::{assert_tells, full_text, latest, play, words};
+use crate::failover::helpers::{assert_in_order, assert_tells, full_text, latest, play, words};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::MILLISECOND;
 use conclave_text::answers::earlier_accounts;
@@ -85,7 +85,7 @@ fn a_server_that_gives_up_on_the_old_leader_does_not_restart_a_decided_vote() {
 #[test]
 fn a_zab_follower_has_rejoined_only_once_the_leader_counts_it() {
     let rejoin = |milliseconds| play_until("zab, seed: 7", "at: 3s, pause: 1; at: 5s, resume: 1", milliseconds);
-    assert_story(&rejoin(5_030), &["N1 hasn't rejoined yet", "Waiting for N1 to catch up"]);
+    assert_story(&rejoin(5_030), &["N1 hasn't rejoined yet", "Waiting for N1 to rejoin"]);
     assert_story(&rejoin(5_500), &["N1 rejoined", "N1 is up to date"]);
 }
 
@@ -135,4 +135,22 @@ fn only_the_latest_failover_tells_of_the_current_split_brain() {
 fn a_winner_that_is_told_to_step_down_has_no_rival() {
     let player = play("raft, seed: 16", "at: 3000ms, crash: 2; at: 3197ms, step_down: 4", 4);
     assert_tells(&player, &["N4 won, but lost the leadership"]);
+}
+
+#[test]
+fn a_handover_just_after_a_win_causes_the_next_failover() {
+    let player = play("raft, seed: 952", "at: 3000ms, crash: 3; at: 3172ms, transfer: 2", 5);
+    assert_tells(&player, &["transfer leadership to N2", "This was a planned handover", "N2 won"]);
+}
+
+#[test]
+fn a_command_for_the_leader_says_that_there_is_none() {
+    let player = play_until("raft", "at: 2s, crash: leader; at: 2020ms, transfer: 1", 2_025);
+    assert_story(&player, &["Nothing changed", "There was no leader."]);
+}
+
+#[test]
+fn a_vote_whose_winner_then_stops_keeps_its_wait_for_late_votes() {
+    let phases = latest(&play("zab", "at: 3s, crash: 5; at: 3280ms, pause: 4", 9)).describe_phases();
+    assert_in_order(&phases, &["Wait for late votes: 200 ms", "Waiting for N4", "Wait for late votes: 200 ms"]);
 }

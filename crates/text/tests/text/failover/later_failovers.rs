@@ -23,7 +23,7 @@ fn a_candidate_that_ignores_heartbeats_is_said_to_lack_the_result() {
     let player = play("ring", "at: 3s, link: {from: 5, to: 1, loss: 100%}", 8);
     assert_tells(&player, &["link between N5 and N1", "election had ended without N1"]);
     let player = play("ring", "at: 3s, cut: {from: 5, to: 1}", 8);
-    assert_tells(&player, &["N1 didn't get the last election's result in time, because a link was cut"]);
+    assert_tells(&player, &["N1 didn't get the last election's result in time, because a link had been cut"]);
 }
 
 #[test]

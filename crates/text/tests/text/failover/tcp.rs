@@ -62,7 +62,7 @@ fn the_backoff_explains_a_timeout_after_healing() {
 fn a_cut_toward_the_leader_silences_it() {
     let player =
         play(&format!("raft, first_leader: 1, {CLUSTER}"), "at: 1500ms, cut: { from: 2, to: 1, one_way: true }", 2);
-    assert_tells(&player, &["cut the link from N2 to N1", "because a link was cut"]);
+    assert_tells(&player, &["cut the link from N2 to N1", "because a link had been cut"]);
     assert!(describe_cuts(player.sim()).unwrap().contains("stalls TCP in both directions"));
 }
 

@@ -57,7 +57,10 @@ fn a_leader_that_outlives_the_loss_of_its_majority_had_a_stall() {
         let script = "at: 2s, crash: 2; at: 4s, crash: 3; at: 10s, restart: 2";
         assert_stall(&play(&cluster, script, 5), &["crashed N2 and N3", "N1 has 1 of 3 voters and needs 2"]);
         let ended = play(&cluster, script, 12);
-        assert_stall(&ended, &["That left the leader, N1, unable", "N1 reached N2 again. The scenario restarted N2."]);
+        assert_stall(
+            &ended,
+            &["That left the leader, N1, unable", "N1 could reach N2 again. The scenario restarted N2."],
+        );
         assert_eq!(ended.sim().accounts().current_failover(), None);
     }
 }
@@ -89,7 +92,7 @@ fn a_stall_is_told_while_the_leader_cannot_hear_the_controller() {
 fn a_stall_says_what_would_end_it_and_then_what_did() {
     let script = "at: 5s, crash: 3; at: 20s, crash: 2; at: 40s, restart: 2";
     assert_stall(&play(KAFKA, script, 6), &["crashed N3", "N3 must fetch again, or be removed from the ISR."]);
-    assert_stall(&play(KAFKA, script, 21), &["crashed N2", "A replica must return"]);
+    assert_stall(&play(KAFKA, script, 21), &["crashed N2", "A replica must fetch again"]);
     let ended = play(KAFKA, script, 45);
     assert_stall(&ended, &["below its minimum of 2", "N2 rejoined the ISR. The scenario restarted N2.", "for 20.1 s."]);
     assert_eq!(story(&ended).story_title(), "Writes resumed after 20.1 s");

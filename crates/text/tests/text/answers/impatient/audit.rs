@@ -103,7 +103,7 @@ impl Claim<'_> {
     }
 
     fn nodes_heard_of_the_leader(&self) -> Option<bool> {
-        let nodes = self.subjects(&[" was back with", " were back with", " found the lea"])?;
+        let nodes = self.subjects(&[" was back with", " found the lea"])?;
         let leader = *nodes_in(&self.row.text).last()?;
         let follows = |&node| {
             self.sim.has_service() || self.role(node, |it| it.at <= self.at).is_some_and(|it| it.leader == Some(leader))
