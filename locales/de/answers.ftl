@@ -51,6 +51,7 @@ answer-result-discarded =
 answer-result-write =
     { $fate ->
         [committed] Committet.
+        [unheard] Committet, aber dem Client nicht bestätigt.
         [confirmed] Bestätigt.
         [lost] Verloren.
         [refused] Abgelehnt.

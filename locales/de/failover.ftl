@@ -198,7 +198,7 @@ failover-gave-way = { $node } gab { $after } auf
 failover-timed-out = Timeout bei { $node } { $after }
 failover-timed-out-earlier = Timeout bei { $node } schon bei { $time } ms
 failover-reacted = { $node } reagierte zuerst
-failover-continued = Die vorige Wahl ging weiter
+failover-continued = Eine Wahl lief bereits
 failover-acted = { $node } wartete auf keinen Timeout
 failover-reached-service = { $node } erreichte den Dienst { $after }
 failover-ordered = { $node } machte den Anfang
@@ -272,7 +272,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = Er sah, dass der Eintrag noch ihn nannte.
 failover-means-rebalance = Er prüft regelmäßig, ob der bevorzugte Leader führt.
-failover-means-electing = Diese Wahl lief noch, also musste kein Knoten fehlende Heartbeats bemerken.
+failover-means-electing = Sie hatte vor dem Verlust des Leaders begonnen.
 failover-awaits-heartbeat = Mit ihren nächsten Nachrichten erfahren die Leader voneinander.
 failover-awaits-expiry =
     { $service ->

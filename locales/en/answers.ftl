@@ -53,6 +53,7 @@ answer-result-discarded =
 answer-result-write =
     { $fate ->
         [committed] It committed.
+        [unheard] It committed, but the client got no confirmation.
         [confirmed] It was confirmed.
         [lost] It was lost.
         [refused] It was refused.

@@ -198,7 +198,7 @@ failover-gave-way = { $node } gave way { $after }
 failover-timed-out = { $node } timed out { $after }
 failover-timed-out-earlier = { $node } had already timed out at { $time } ms
 failover-reacted = { $node } reacted first
-failover-continued = The previous election went on
+failover-continued = An election was already under way
 failover-acted = { $node } didn't wait for a timeout
 failover-reached-service = { $node } reached the service { $after }
 failover-ordered = { $node } went first
@@ -272,7 +272,7 @@ failover-means-vacant =
     }
 failover-means-own-lease = It found that the record still named it.
 failover-means-rebalance = It checks regularly whether the preferred leader leads.
-failover-means-electing = That election was still going on, so no node had to notice missing heartbeats.
+failover-means-electing = It had begun before the leader was lost.
 failover-awaits-heartbeat = The leaders will learn of each other from their next messages.
 failover-awaits-expiry =
     { $service ->
@@ -607,8 +607,8 @@ failover-messages-so-far =
 failover-messages-kinds = { $sent }.
 failover-messages-to-crashed =
     { $count ->
-        [one] { $sent }, including { $crashed } to a crashed node.
-       *[other] { $sent }, including { $crashed } to crashed nodes.
+        [one] { $sent }, including { $crashed } sent to a crashed node.
+       *[other] { $sent }, including { $crashed } sent to crashed nodes.
     }
 failover-messages-uncounted = Heartbeats and acknowledgments aren't counted.
 failover-cost-writes =

@@ -39,7 +39,10 @@ impl Teller<'_> {
         } else {
             rows.push(self.wait_row(watch, leader));
         }
-        let result = if watch.settled.is_some() { t!("answer-result-survived", leader) } else { format!("{title}.") };
+        let result = match rows.iter().find(|row| row.kind == RowKind::Detection) {
+            _ if watch.settled.is_some() => t!("answer-result-survived", leader),
+            challenge => format!("{}.", challenge.map_or(&title, |row| &row.title)),
+        };
         Told { title: Some(title), result, rows }
     }
 

@@ -59,15 +59,20 @@ impl Teller<'_> {
         let fate = self.fate(trail);
         let value = format_value(trail.value);
         let sent = t!("answer-sent", by_user = self.is_by_user(), value, node = trail.receiver);
+        let fate_row = self.fate_row(trail, fate);
+        let result = t!(
+            "answer-result-write",
+            fate = if fate == Fate::Committed && fate_row.is_some() { "unheard" } else { fate.id() }
+        );
         let rows = [
             Some(Row::new(RowKind::Action, Some(trail.sent), sent, vec![self.describe_receiver(trail)])),
             self.stored_row(trail, fate),
             Some(self.client_row(trail, fate)),
-            self.fate_row(trail, fate),
+            fate_row,
         ];
         Told {
             title: Some(t!("answer-write", fate = fate.id(), value, node = trail.receiver)),
-            result: t!("answer-result-write", fate = fate.id()),
+            result,
             rows: rows.into_iter().flatten().collect(),
         }
     }

@@ -16,7 +16,7 @@ pub(crate) fn messages_row(words: &Words, cost: &MessageCost, mark: Mark) -> Row
     Row { is_routine: cost.is_growing, ..Row::new(kind, Some(mark), title, sentences) }
 }
 
-/// Such as "10 Election, 6 OK and 3 Coordinator, of which 4 Election went to crashed nodes."
+/// Such as "10 Election, 6 OK and 3 Coordinator, including 4 Election sent to crashed nodes."
 pub(crate) fn describe_kinds(words: &Words, cost: &MessageCost) -> String {
     let sent = format_message_counts(words, &cost.sent);
     if cost.to_crashed.is_empty() {

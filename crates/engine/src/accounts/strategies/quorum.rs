@@ -78,6 +78,14 @@ impl Strategy for Quorum {
             matches!(it.means, Means::SteppedDown(_)) && failover.previous.is_some_and(|leader| leader != it.process)
         };
         let detection = now.detection.filter(|it| !is_stale(it) && (is_blocked || sim.facts().takes_part(it.process)));
+        let is_earlier =
+            |sender| sim.facts().candidacies().latest_of(sender).is_some_and(|it| it.step < failover.began.event);
+        let detection = detection.map(|it| match it.means {
+            Means::Message(sender) if now.rules.counts_votes && is_earlier(sender) => {
+                Detection::already_electing(it.mark, sender)
+            }
+            _ => it,
+        });
         failover.notice_first(sim, detection, now.winner);
         head_start(now, failover, |now, leader, it| {
             let has_peers = now

@@ -170,7 +170,7 @@ fn leaving_out_the_crashed_coordinator_gives_the_textbook_counts() {
 fn the_account_counts_by_kind_and_names_the_messages_to_crashed_nodes() {
     let bully = cluster("bully", 5, 1);
     let run = staged(&bully, ElectionPlan::for_case(&bully, Case::Worst));
-    assert_eq!(last_row(&run).1, "10 Election, 6 OK and 3 Coordinator, including 4 Election to crashed nodes.");
+    assert_eq!(last_row(&run).1, "10 Election, 6 OK and 3 Coordinator, including 4 Election sent to crashed nodes.");
     let ring = cluster("ring", 5, 1);
     assert_eq!(last_row(&staged(&ring, ElectionPlan::for_case(&ring, Case::Worst))).1, "9 Election and 5 Elected.");
 }

@@ -202,7 +202,7 @@ fn a_view_of_one_account_names_the_actions_that_overlap_it() {
     let at_once = overlap(&BOTH_SIDES.replace("5s", "4s"), 6).unwrap();
     assert!(at_once.starts_with("Also: The scenario sent x=1"), "{at_once}");
     let in_flight = overlap("at: 2s, request: x=1; at: 2015ms, crash: 1", 6).unwrap();
-    assert_eq!(in_flight, "Also: The scenario sent x=1 to N1. It committed.");
+    assert_eq!(in_flight, "Also: The scenario sent x=1 to N1. It committed, but the client got no confirmation.");
     let live = overlap("at: 2s, crash: 2; at: 2990ms, crash: 1; at: 2995ms, restart: 2", 3).unwrap();
     assert!(live.starts_with("Also: The scenario crashed leader N1."), "{live}");
 }

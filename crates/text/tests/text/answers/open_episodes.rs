@@ -107,7 +107,10 @@ fn the_last_heartbeats_of_one_of_two_leaders_can_still_cause_an_election() {
 #[test]
 fn a_failover_counts_the_messages_of_an_election_that_it_interrupted() {
     let player = play("bully", "at: 2004ms, timeout_now: 2; at: 2014ms, crash: 5", 4);
-    assert_story(&player, &["The previous election went on", "took 12 messages. 6 Election, 3 OK and 3 Coordinator"]);
+    assert_story(
+        &player,
+        &["An election was already under way", "took 12 messages. 6 Election, 3 OK and 3 Coordinator"],
+    );
 }
 
 #[test]

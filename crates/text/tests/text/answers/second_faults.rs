@@ -1,6 +1,6 @@
 //! A second fault or repair, and the nodes and phases that the story credits with its outcome.
 
-use super::helpers::{assert_story, story};
+use super::helpers::{assert_story, earlier, story};
 use crate::failover::helpers::{assert_in_order, assert_tells, full_text, latest, play, words};
 use conclave_engine::playback::player::Player;
 use conclave_engine::sim::MILLISECOND;
@@ -153,4 +153,24 @@ fn a_command_for_the_leader_says_that_there_is_none() {
 fn a_vote_whose_winner_then_stops_keeps_its_wait_for_late_votes() {
     let phases = latest(&play("zab", "at: 3s, crash: 5; at: 3280ms, pause: 4", 9)).describe_phases();
     assert_in_order(&phases, &["Wait for late votes: 200 ms", "Waiting for N4", "Wait for late votes: 200 ms"]);
+}
+
+#[test]
+fn a_vote_request_from_before_the_crash_does_not_notice_it() {
+    let player = play("raft", "at: 2s, timeout_now: 5; at: 2005ms, crash: 2", 3);
+    assert_tells(
+        &player,
+        &["crashed leader N2", "An election was already under way", "forced N5 to time out", "N5 won"],
+    );
+    assert_eq!(earlier(&player), ["The scenario forced N5 to time out. N5 began to look for a new leader."]);
+}
+
+#[test]
+fn a_folded_write_says_that_its_client_never_heard_of_the_commit() {
+    let player = play("raft, first_leader: N1", "at: 2s, request: x=1, to: 1; at: 2001ms, crash: 1", 4);
+    assert!(
+        earlier(&player)[0].ends_with("It committed, but the client got no confirmation."),
+        "{:?}",
+        earlier(&player)
+    );
 }

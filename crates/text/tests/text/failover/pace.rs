@@ -23,7 +23,7 @@ fn the_fault_behind_an_earlier_election_is_named_where_that_node_notices() {
     let player = play("ring", "at: 2500ms, drop: {from: 5, every: true}; at: 4s, isolate: 5", 5);
     assert_tells(
         &player,
-        &["isolated leader N5", "The previous election went on", "dropped every message", "N2 was already looking"],
+        &["isolated leader N5", "An election was already under way", "dropped every message", "N2 was already looking"],
     );
     for fault in ["link: {from: 5, to: 1, loss: 100%}", "cut: {from: 5, to: 1}", "link: {from: 5, to: 1, latency: 3s}"]
     {

@@ -65,7 +65,7 @@ fn one_crash_is_one_failover_even_if_a_late_timeout_repeats_the_election() {
 fn an_election_that_outlasts_its_winner_waits_for_that_node_and_needs_no_detection() {
     for seed in [5, 10] {
         let player = play(&format!("bully, seed: {seed}"), "at: 19ms, isolate: 5", 1);
-        assert_tells(&player, &["The previous election went on"]);
+        assert_tells(&player, &["An election was already under way"]);
         let ids: Vec<_> = player
             .sim()
             .accounts()
