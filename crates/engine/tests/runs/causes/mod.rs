@@ -14,7 +14,7 @@
 //! The pass rates in `docs/failover-reference.md` are for 2,000 seeds in each of 11 configurations:
 //!
 //! ```sh
-//! FIRST_SEED=9100001 cargo test-full --test runs causes:: -- --nocapture --test-threads 1
+//! FIRST_SEED=9400001 cargo test-full --test runs causes:: -- --nocapture --test-threads 1
 //! ```
 
 mod events;

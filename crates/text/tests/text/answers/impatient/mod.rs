@@ -5,7 +5,7 @@
 //! 400 seeds in each of 14 configurations:
 //!
 //! ```sh
-//! FIRST_SEED=9200001 cargo test-full --test text impatient -- --nocapture
+//! FIRST_SEED=9300001 cargo test-full --test text impatient -- --nocapture
 //! ```
 
 mod audit;
