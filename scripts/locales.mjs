@@ -45,12 +45,13 @@ export function messages(language, name, locales = LOCALES) {
  * @param {string} language
  * @param {string} name
  * @param {string} [locales]
- * @returns {string} The catalog as it is served: complete, and without comments.
+ * @returns {string} The catalog as it is served: complete, and without comments or optional spaces.
  */
 export function catalog(language, name, locales = LOCALES) {
   const translated = messages(language, name, locales);
   const merged = [...messages(SOURCE_LANGUAGE, name, locales)].map(([id, english]) => translated.get(id) ?? english);
-  return serialize(new Resource(merged.map((message) => new Message(message.id, message.value))), {});
+  const text = serialize(new Resource(merged.map((message) => new Message(message.id, message.value))), {});
+  return text.replace(/^([\w-]+) = ?/gm, "$1=").replace(/\{ (\$[\w-]+) \}/g, "{$1}").replace(/^ +(?=\*?\[|\})/gm, " ");
 }
 
 /**

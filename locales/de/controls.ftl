@@ -43,8 +43,6 @@ playback-speed-auto-tooltip = „Auto“ bremst bei Wahlen und eigenen Schreibzu
 
 settings-algorithm = Algorithmus
 settings-cluster = Cluster
-settings-node-count = { $count } Knoten
-settings-region-count = { $count } Regionen
 settings-cluster-summary = { $algorithm }, { $nodes } Knoten
 
 ## Side panels
@@ -76,7 +74,6 @@ announce-redone = Aktion wiederholt.
 
 ## Notices
 
-notice-no-milestone = Kein passender Meilenstein gefunden. Conclave sucht bis zu zwei Minuten voraus.
 notice-run-branched = Deine Aktion nach dem Zurückspulen hat einen neuen Lauf begonnen. Das Original steht unter „Mehr“ als { $name }.
 notice-full-screen-blocked = Der Browser hat den Vollbildmodus blockiert.
 # Completes "using ..." after an invalid speed in a URL.
@@ -107,7 +104,6 @@ files-more-errors =
         [one] Es gibt { $count } weiteres Problem.
        *[other] Es gibt { $count } weitere Probleme.
     }
-notice-actions-left = Dieser neue Lauf beginnt ohne deine Aktionen. Mit Zurück im Browser kommst du wieder zu ihnen.
 files-source-left =
     { $actions ->
         [0] Dieser neue Lauf beginnt ohne deine Szenariodatei. Mit Zurück im Browser kommst du wieder zu ihr.
@@ -130,7 +126,6 @@ embed-skipping-idle-time = Leerlauf wird übersprungen
 
 timeline-overview = Übersicht des Laufs
 timeline-zoom = Zoom der Zeitleiste
-timeline-heartbeats = Heartbeats
 timeline-zoom-out = Verkleinern
 timeline-zoom-out-hint = Verkleinern (Minustaste oder Mausrad)
 timeline-zoom-in = Vergrößern
@@ -159,7 +154,3 @@ timeline-marker-outcome-unknown = Ausgang unbekannt
 timeline-marker-corruption = Datenschaden
 timeline-marker-write-lost = Datenverlust
 timeline-marker-violation = Verletzung
-
-## The Timeout menu
-
-timeout-picker = Timeout

@@ -16,28 +16,6 @@ failover-service-object =
        *[other] den Dienst
     }
 failover-store-object = den Store
-failover-label-cause = Was ausfiel
-failover-label-meanwhile = Inzwischen
-failover-label-detection = Wer es bemerkte
-failover-label-setbacks = Was scheiterte
-failover-label-win = Wer gewann
-failover-label-missing = Was fehlt
-failover-label-cost = Was es kostete
-failover-label-impact = Weitere Kosten
-failover-label-phases = Wo die Zeit blieb
-account-label-action = Was getan wurde
-account-label-result = Das Ergebnis
-account-label-margin = Die Reserve
-account-label-learned = Was er erfuhr
-account-label-data = Die Daten
-account-label-stored = Wer eine Kopie bekam
-account-label-client = Was der Client erfuhr
-account-label-pending = Was noch offen ist
-account-rows = Die Aktion, Schritt für Schritt
-failover-rows = Der Failover, Schritt für Schritt
-failover-rewind = Hierher zurückspulen
-failover-show-all = Alle Schritte
-failover-show-less = Weniger
 failover-details = Details
 failover-at-once = sofort
 failover-after = nach { $time }
@@ -715,10 +693,6 @@ timeline-writes-blocked-for = Commits blockiert: { $time }
 
 ## A stall: the leader stays, but no write can commit
 
-stall-label-lack = Was fehlte
-stall-label-outlook = Was es beenden würde
-stall-label-end = Was es beendete
-stall-rows = Die Blockade, Schritt für Schritt
 stall-outcome = Commits nach { $time } wieder möglich
 stall-leader-stayed =
     { $database ->

@@ -2,8 +2,6 @@
 
 headline-violation = { $property } verletzt
 headline-violation-no-details = Diese Sicherheitseigenschaft gilt nicht mehr.
-headline-violation-line = { $property } verletzt: { $details }
-headline-violation-line-quoted = „{ $property }“ wurde verletzt: { $details }
 headline-acknowledged-writes-lost =
     { $count ->
         [one] Ein bestätigter Schreibvorgang ging verloren.

@@ -1,4 +1,6 @@
-### Suggestions for new users
+### Text that only the full app shows, and no embed
+
+## Suggestions for new users
 
 controls-try-crash = Welcher Knoten übernimmt?
 controls-try-region = Übersteht der Cluster das?
@@ -51,3 +53,40 @@ hint-replay = Mit Fencing lehnt der Store Schreibzugriffe eines abgelösten Lead
 hint-replay-issued-tokens = Fencing braucht Tokens. Dieser Algorithmus hat keine, also muss der Store sie vergeben.
 hint-replay-too-late = Fencing macht den Schaden nicht rückgängig. Es muss an sein, bevor der alte Leader schreibt.
 hint-replay-faulty = Fencing ist an, aber hier nicht korrekt umgesetzt.
+
+## Notices and pickers
+
+notice-no-milestone = Kein passender Meilenstein gefunden. Conclave sucht bis zu zwei Minuten voraus.
+settings-node-count = { $count } Knoten
+settings-region-count = { $count } Regionen
+timeout-picker = Timeout
+store-hint-resume = Was wird aus dem Schreibzugriff, den er gerade senden wollte?
+
+## The labels and controls of an account's rows
+
+failover-label-cause = Was ausfiel
+failover-label-meanwhile = Inzwischen
+failover-label-detection = Wer es bemerkte
+failover-label-setbacks = Was scheiterte
+failover-label-win = Wer gewann
+failover-label-missing = Was fehlt
+failover-label-cost = Was es kostete
+failover-label-impact = Weitere Kosten
+failover-label-phases = Wo die Zeit blieb
+account-label-action = Was getan wurde
+account-label-result = Das Ergebnis
+account-label-margin = Die Reserve
+account-label-learned = Was er erfuhr
+account-label-data = Die Daten
+account-label-stored = Wer eine Kopie bekam
+account-label-client = Was der Client erfuhr
+account-label-pending = Was noch offen ist
+stall-label-lack = Was fehlte
+stall-label-outlook = Was es beenden würde
+stall-label-end = Was es beendete
+account-rows = Die Aktion, Schritt für Schritt
+failover-rows = Der Failover, Schritt für Schritt
+stall-rows = Die Blockade, Schritt für Schritt
+failover-rewind = Hierher zurückspulen
+failover-show-all = Alle Schritte
+failover-show-less = Weniger

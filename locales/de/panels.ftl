@@ -688,3 +688,42 @@ timeout-skipped =
     } in dieser Wiederholung kein Gegenstück. Gehe zurück, um den ursprünglichen Lauf zu sehen.
 timeout-before = Vor dieser Änderung: { $outcome }.
 timeout-now = Jetzt: { $outcome }.
+
+## Exported images and diagrams
+
+picture-heartbeats-omitted =
+    { $count ->
+        [one] 1 Heartbeat ist ausgeblendet.
+       *[other] { $count } Heartbeats und Antworten darauf sind ausgeblendet.
+    }
+picture-sent-earlier = früher
+picture-still-in-flight = , noch unterwegs
+picture-alt-text = { $algorithm }, { $count } Knoten. { $title }. { $details }
+picture-events-omitted =
+    { $count ->
+        [one] 1 Routineereignis ist ausgeblendet.
+       *[other] { $count } Routineereignisse sind ausgeblendet.
+    }
+picture-signature = Conclave, { $algorithm }, Seed { $seed }{ $disabled }
+picture-time = bei { $time } ms
+picture-playback-speed = { $length } simulierte Zeit, abgespielt in { $seconds } s
+picture-time-range = von { $from } bis { $to } ms
+picture-recent-events = Letzte Ereignisse (in ms)
+picture-open-link = In Conclave öffnen
+
+## Values in the inspector
+
+inspect-value-tally = { $count } von { $total } { $unit }, { $needed } nötig
+inspect-value-none = keine
+inspect-value-yes = ja
+inspect-value-no = nein
+
+## A violation in one line
+
+headline-violation-line = { $property } verletzt: { $details }
+headline-violation-line-quoted = „{ $property }“ wurde verletzt: { $details }
+
+## Notices and the timeline
+
+notice-actions-left = Dieser neue Lauf beginnt ohne deine Aktionen. Mit Zurück im Browser kommst du wieder zu ihnen.
+timeline-heartbeats = Heartbeats

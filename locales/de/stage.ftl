@@ -369,7 +369,6 @@ stage-service-unavailable = Antwortet nicht
 
 ## Exported images and diagrams
 
-picture-signature = Conclave, { $algorithm }, Seed { $seed }{ $disabled }
 picture-rule-disabled = {" "}(eine Regel deaktiviert: { $effect })
 picture-rules-disabled =
     { $count ->
@@ -377,27 +376,9 @@ picture-rules-disabled =
        *[other] {" "}({ $count } Regeln deaktiviert)
     }
 picture-lowercase-embedded = no
-picture-time = bei { $time } ms
-picture-time-range = von { $from } bis { $to } ms
-picture-playback-speed = { $length } simulierte Zeit, abgespielt in { $seconds } s
-picture-heartbeats-omitted =
-    { $count ->
-        [one] 1 Heartbeat ist ausgeblendet.
-       *[other] { $count } Heartbeats und Antworten darauf sind ausgeblendet.
-    }
-picture-events-omitted =
-    { $count ->
-        [one] 1 Routineereignis ist ausgeblendet.
-       *[other] { $count } Routineereignisse sind ausgeblendet.
-    }
-picture-sent-earlier = früher
-picture-still-in-flight = , noch unterwegs
 picture-message-lost = { $message }, verloren: { $reason }
 picture-no-writes = Noch keine Schreibvorgänge.
 picture-store-empty = Der Store ist noch leer.
-picture-open-link = In Conclave öffnen
-picture-recent-events = Letzte Ereignisse (in ms)
-picture-alt-text = { $algorithm }, { $count } Knoten. { $title }. { $details }
 picture-store = Store
 
 ## Store panel
@@ -407,7 +388,6 @@ store-all-writes = Alle Schreibvorgänge
 store-hide-writes = Schreibvorgänge ausblenden
 store-no-token = Noch kein Token gesehen
 store-needs-workload = Fencing braucht einen Store, den es schützen kann. Füge zuerst einen Workload hinzu.
-store-hint-resume = Was wird aus dem Schreibzugriff, den er gerade senden wollte?
 
 ## Workloads
 
@@ -458,13 +438,6 @@ event-line-message =
         [true] die Nachricht { $name }
        *[false] die Nachricht { $name }
     }
-
-## Values in the inspector
-
-inspect-value-none = keine
-inspect-value-yes = ja
-inspect-value-no = nein
-inspect-value-tally = { $count } von { $total } { $unit }, { $needed } nötig
 
 ## Screen reader announcements
 

@@ -43,12 +43,6 @@ playback-speed-auto-tooltip = Auto slows down during elections and your writes, 
 
 settings-algorithm = Algorithm
 settings-cluster = Cluster
-settings-node-count =
-    { $count ->
-        [one] 1 node
-       *[other] { $count } nodes
-    }
-settings-region-count = { $count } regions
 settings-cluster-summary =
     { $nodes ->
         [one] { $algorithm }, { $nodes } node
@@ -85,7 +79,6 @@ announce-redone = Action redone.
 
 ## Notices
 
-notice-no-milestone = No matching milestone was found. The search covers only the next two minutes of the run.
 notice-run-branched = Acting after a rewind started a new run. The original is under More, as { $name }.
 notice-full-screen-blocked = The browser blocked full-screen mode.
 # Completes "using ..." after an invalid speed in a URL.
@@ -117,7 +110,6 @@ files-more-errors =
         [one] There is { $count } more problem.
        *[other] There are { $count } more problems.
     }
-notice-actions-left = This new run starts without your actions. The browser's Back button returns to them.
 files-source-left =
     { $actions ->
         [0] This new run starts without your scenario file. The browser's Back button returns to it.
@@ -140,7 +132,6 @@ embed-skipping-idle-time = Skipping idle time
 
 timeline-overview = Run overview
 timeline-zoom = Timeline zoom
-timeline-heartbeats = Heartbeats
 timeline-zoom-out = Zoom out
 timeline-zoom-out-hint = Zoom out (minus key or scroll wheel)
 timeline-zoom-in = Zoom in
@@ -170,7 +161,3 @@ timeline-marker-outcome-unknown = Outcome unknown
 timeline-marker-corruption = Corruption
 timeline-marker-write-lost = Write lost
 timeline-marker-violation = Violation
-
-## The Timeout menu
-
-timeout-picker = Timeout

@@ -16,28 +16,6 @@ failover-service-object =
        *[other] the service
     }
 failover-store-object = the store
-failover-label-cause = What broke
-failover-label-meanwhile = Meanwhile
-failover-label-detection = Who noticed
-failover-label-setbacks = What failed
-failover-label-win = Who won
-failover-label-missing = What is missing
-failover-label-cost = What it cost
-failover-label-impact = Further cost
-failover-label-phases = Where the time went
-account-label-action = What was done
-account-label-result = The result
-account-label-margin = The margin left
-account-label-learned = What it learned
-account-label-data = The data
-account-label-stored = Who got a copy
-account-label-client = What the client heard
-account-label-pending = What is still open
-account-rows = The action, step by step
-failover-rows = The failover, step by step
-failover-rewind = Rewind to here
-failover-show-all = All steps
-failover-show-less = Less
 failover-details = Details
 failover-at-once = at once
 failover-after = after { $time }
@@ -715,10 +693,6 @@ timeline-writes-blocked-for = Writes blocked: { $time }
 
 ## A stall: the leader stays, but no write can commit
 
-stall-label-lack = What was missing
-stall-label-outlook = What would end it
-stall-label-end = What ended it
-stall-rows = The stall, step by step
 stall-outcome = Writes resumed after { $time }
 stall-leader-stayed =
     { $database ->

@@ -4,8 +4,6 @@
 # $in_term is empty or a phrase with a leading space, such as " in term 8". $term_word is "term", "epoch" or "ballot".
 headline-violation = { $property } violated
 headline-violation-no-details = This safety property no longer holds.
-headline-violation-line = { $property } violated: { $details }
-headline-violation-line-quoted = “{ $property }” was violated: { $details }
 headline-acknowledged-writes-lost =
     { $count ->
         [one] An acknowledged write was lost.

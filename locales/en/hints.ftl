@@ -1,4 +1,6 @@
-### Suggestions for new users
+### Text that only the full app shows, and no embed
+
+## Suggestions for new users
 
 controls-try-crash = Which node takes over?
 controls-try-region = Does the cluster survive?
@@ -51,3 +53,44 @@ hint-replay = With fencing, the store rejects writes from a replaced leader.
 hint-replay-issued-tokens = Fencing needs tokens. This algorithm has none, so the store has to issue them.
 hint-replay-too-late = Fencing can't undo the damage. It has to be on before the stale write arrives.
 hint-replay-faulty = Fencing is on, but it isn't implemented correctly here.
+
+## Notices and pickers
+
+notice-no-milestone = No matching milestone was found. The search covers only the next two minutes of the run.
+settings-node-count =
+    { $count ->
+        [one] 1 node
+       *[other] { $count } nodes
+    }
+settings-region-count = { $count } regions
+timeout-picker = Timeout
+store-hint-resume = What happens to the write that it was about to send?
+
+## The labels and controls of an account's rows
+
+failover-label-cause = What broke
+failover-label-meanwhile = Meanwhile
+failover-label-detection = Who noticed
+failover-label-setbacks = What failed
+failover-label-win = Who won
+failover-label-missing = What is missing
+failover-label-cost = What it cost
+failover-label-impact = Further cost
+failover-label-phases = Where the time went
+account-label-action = What was done
+account-label-result = The result
+account-label-margin = The margin left
+account-label-learned = What it learned
+account-label-data = The data
+account-label-stored = Who got a copy
+account-label-client = What the client heard
+account-label-pending = What is still open
+stall-label-lack = What was missing
+stall-label-outlook = What would end it
+stall-label-end = What ended it
+account-rows = The action, step by step
+failover-rows = The failover, step by step
+stall-rows = The stall, step by step
+failover-rewind = Rewind to here
+failover-show-all = All steps
+failover-show-less = Less

@@ -701,3 +701,47 @@ timeout-skipped =
     } no counterpart in this replay. Go back for the original run.
 timeout-before = Before this change: { $outcome }.
 timeout-now = Now: { $outcome }.
+
+## Exported images and diagrams
+
+picture-heartbeats-omitted =
+    { $count ->
+        [one] 1 heartbeat is not shown.
+       *[other] { $count } heartbeats and heartbeat replies are not shown.
+    }
+picture-sent-earlier = earlier
+picture-still-in-flight = , still in flight
+picture-alt-text =
+    { $count ->
+        [one] { $algorithm }, { $count } node. { $title }. { $details }
+       *[other] { $algorithm }, { $count } nodes. { $title }. { $details }
+    }
+picture-events-omitted =
+    { $count ->
+        [one] 1 routine event is not shown.
+       *[other] { $count } routine events are not shown.
+    }
+# $disabled is empty, or picture-rule-disabled or picture-rules-disabled from stage.ftl.
+picture-signature = Conclave, { $algorithm }, seed { $seed }{ $disabled }
+picture-time = at { $time } ms
+picture-playback-speed = { $length } of simulated time, played in { $seconds } s
+picture-time-range = from { $from } to { $to } ms
+picture-recent-events = Recent events (ms)
+picture-open-link = Open in Conclave
+
+## Values in the inspector
+
+inspect-value-tally = { $count } of { $total } { $unit }, { $needed } needed
+inspect-value-none = none
+inspect-value-yes = yes
+inspect-value-no = no
+
+## A violation in one line
+
+headline-violation-line = { $property } violated: { $details }
+headline-violation-line-quoted = “{ $property }” was violated: { $details }
+
+## Notices and the timeline
+
+notice-actions-left = This new run starts without your actions. The browser's Back button returns to them.
+timeline-heartbeats = Heartbeats

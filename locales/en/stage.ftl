@@ -382,8 +382,6 @@ stage-service-unavailable = Not responding
 
 ## Exported images and diagrams
 
-# $disabled is empty or one of the two messages that follow.
-picture-signature = Conclave, { $algorithm }, seed { $seed }{ $disabled }
 picture-rule-disabled = {" "}(one rule disabled, so { $effect })
 picture-rules-disabled =
     { $count ->
@@ -392,32 +390,9 @@ picture-rules-disabled =
     }
 # Not displayed. "yes" lowercases the first letter of a sentence that is embedded in another, such as $effect above.
 picture-lowercase-embedded = yes
-picture-time = at { $time } ms
-picture-time-range = from { $from } to { $to } ms
-picture-playback-speed = { $length } of simulated time, played in { $seconds } s
-picture-heartbeats-omitted =
-    { $count ->
-        [one] 1 heartbeat is not shown.
-       *[other] { $count } heartbeats and heartbeat replies are not shown.
-    }
-picture-events-omitted =
-    { $count ->
-        [one] 1 routine event is not shown.
-       *[other] { $count } routine events are not shown.
-    }
-# $items is one of the next three messages.
-picture-sent-earlier = earlier
-picture-still-in-flight = , still in flight
 picture-message-lost = { $message }, lost: { $reason }
 picture-no-writes = No writes yet.
 picture-store-empty = The store is still empty.
-picture-open-link = Open in Conclave
-picture-recent-events = Recent events (ms)
-picture-alt-text =
-    { $count ->
-        [one] { $algorithm }, { $count } node. { $title }. { $details }
-       *[other] { $algorithm }, { $count } nodes. { $title }. { $details }
-    }
 picture-store = Store
 
 ## Store panel
@@ -427,7 +402,6 @@ store-all-writes = All writes
 store-hide-writes = Hide writes
 store-no-token = No token seen yet
 store-needs-workload = Fencing needs a store to protect. Add a workload first.
-store-hint-resume = What happens to the write that it was about to send?
 
 ## Workloads
 
@@ -480,13 +454,6 @@ event-line-message =
         [true] an { $name }
        *[false] a { $name }
     }
-
-## Values in the inspector
-
-inspect-value-none = none
-inspect-value-yes = yes
-inspect-value-no = no
-inspect-value-tally = { $count } of { $total } { $unit }, { $needed } needed
 
 ## Screen reader announcements
 
