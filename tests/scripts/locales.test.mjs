@@ -95,7 +95,7 @@ test("a new folder in locales/ adds a language, and what it lacks falls back to 
   assert.match(read(site, "index.html"), /<link rel="alternate" hreflang="fr" href="\.\/fr\/" title="Français">/);
   assert.match(read(site, "fr/rescue.js"), /"\\u0022Copier\\u0022"/);
   const catalog = read(site, "fr", page.match(/name="catalogs" content="([^"]+)"/)[1], "controls.txt");
-  assert.ok(catalog.startsWith(`${first} = Traduit\n${second} =`), catalog.slice(0, 200));
+  assert.ok(catalog.startsWith(`${first}=Traduit\n${second}=`), catalog.slice(0, 200));
   assert.equal(read(site, "fr/lessons/index.json"), read("assets/lessons/index.en.json"));
 });
 
