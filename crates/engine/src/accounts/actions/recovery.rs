@@ -181,7 +181,7 @@ fn followed_leader(sim: &dyn Simulation, id: ProcessId, state: Option<Coordinati
     (leads && leader.id() != id && leader.is_up() && leader.standing() != Standing::ReplacedLeader).then(|| leader.id())
 }
 
-/// Whether the leader doesn't count on `node` yet for its writes.
+/// Whether `node` can't acknowledge the leader's writes yet.
 fn is_awaited(sim: &dyn Simulation, node: ProcessId) -> bool {
     sim.facts().writability().is_some_and(|it| it.absent.contains(node))
 }

@@ -75,13 +75,13 @@ pub struct Watch {
     /// The step that showed the fault to be harmless. `None` while it is watched, or if something else happened first.
     pub settled: Option<Mark>,
     pub is_over: bool,
-    /// Whether the fault came while the previous one was still watched.
+    /// Whether the fault came before the previous one's outcome was known.
     pub is_sequel: bool,
     pub(super) until: Micros,
 }
 
 impl Watch {
-    /// An earlier fault can still depose the leader `until` then.
+    /// `until` is the last moment at which an earlier fault can still depose the leader.
     pub(super) fn begin(sim: &dyn Simulation, actions: &Faults, situation: &Situation, until: Micros) -> Watch {
         let reach = situation.leader.map(|leader| Reach::of(sim, actions, leader)).unwrap_or_default();
         let mut watch = Watch { reach, until, is_sequel: until > sim.now(), ..Watch::default() };

@@ -222,7 +222,7 @@ impl Accounts<'_> {
     }
 }
 
-/// Merges the neighbors of one kind.
+/// Merges adjacent phases of the same kind.
 pub fn join_equal(phases: &mut Vec<Phase>) {
     phases.dedup_by(|next, phase| {
         if [PhaseKind::FailedAttempt, PhaseKind::Retries].iter().all(|it| [next.kind, phase.kind].contains(it)) {
